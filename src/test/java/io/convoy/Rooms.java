@@ -37,6 +37,7 @@ final class Rooms {
             execution.engine          run store turns
             execution.dispatch        turns engine
             execution.watch           run store turns
+            execution.latency         run store
             execution.steps           run store
             identity.roles
             identity.tokens           roles
@@ -116,8 +117,8 @@ final class Rooms {
             ui.today                  page
             ui.fleet                  page
             ui.clusters               page
-            ui.runs                   page
             ui.chart
+            ui.runs                   page chart
             ui.program                page chart
             ui.plans                  page
             ui.proof                  page

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Lets a cluster that does not exist move for a minute, by the API alone. */
-final class PretendedRun {
+public final class PretendedRun {
 
     private PretendedRun() {}
 
     /** The id of its run. */
-    static String started(String cluster) {
+    public static String started(String cluster) {
         given().body("""
                         apiVersion: convoy/v1
                         kind: Inventory

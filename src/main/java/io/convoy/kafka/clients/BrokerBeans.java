@@ -1,6 +1,7 @@
 package io.convoy.kafka.clients;
 
 import io.convoy.base.SecretReference;
+import io.convoy.execution.run.ClientLatency;
 import io.convoy.inventory.discovery.CredentialsRoute;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Access.Jmx;
@@ -48,17 +49,32 @@ public final class BrokerBeans {
 
     private final TlsContexts contexts = new TlsContexts(reference -> reference.find(System.getenv()::get));
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final Map<String, Future<Set<String>>> unanswered = new ConcurrentHashMap<>();
+    private final Map<String, Future<?>> unanswered = new ConcurrentHashMap<>();
+
+    /** What is read of a broker's beans. */
+    private interface Question<T> {
+        T ask(MBeanServerConnection beans) throws IOException, JMException;
+    }
 
     /** The ids of clients that have asked the broker at an address for something a moment ago. */
     Set<String> asking(String address, Jmx jmx) {
+        return ask("clients", address, jmx, BrokerBeans::asking);
+    }
+
+    /** How long this broker lets those wait who write to it. */
+    ClientLatency latency(String address, Jmx jmx) {
+        return ask("latencies", address, jmx, BrokerBeans::latency);
+    }
+
+    /** @param about of which one question at a time is asked */
+    private <T> T ask(String about, String address, Jmx jmx, Question<T> question) {
         String place = address + ":" + jmx.port();
-        Future<Set<String>> earlier = unanswered.get(place);
+        Future<?> earlier = unanswered.get(about + " " + place);
         if (earlier != null && !earlier.isDone()) {
             throw new UnreachableKafkaException("JMX of " + place + " has not answered an earlier request yet");
         }
-        Future<Set<String>> answer = threads.submit(() -> read(address, jmx));
-        unanswered.put(place, answer);
+        Future<T> answer = threads.submit(() -> read(address, jmx, question));
+        unanswered.put(about + " " + place, answer);
         try {
             return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -72,14 +88,14 @@ public final class BrokerBeans {
         }
     }
 
-    private Set<String> read(String address, Jmx jmx) throws IOException, JMException {
+    private <T> T read(String address, Jmx jmx, Question<T> question) throws IOException, JMException {
         Optional<String[]> login = jmx.credentials()
                 .filter(ignored ->
                         CredentialsRoute.configured().objection(address).isEmpty())
                 .map(BrokerBeans::login);
         return ForeignJmx.read(() -> {
             try (JMXConnector connector = connect(address, jmx, login)) {
-                return asking(connector.getMBeanServerConnection());
+                return question.ask(connector.getMBeanServerConnection());
             }
         });
     }
@@ -129,6 +145,29 @@ public final class BrokerBeans {
             // It expires when a client has been away for an hour.
             return false;
         }
+    }
+
+    private static ClientLatency latency(MBeanServerConnection beans) throws IOException, JMException {
+        ObjectName times = new ObjectName("kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce");
+        return new ClientLatency(
+                millis(number(beans, times, "50thPercentile")),
+                millis(number(beans, times, "99thPercentile")),
+                number(beans, topics("TotalProduceRequestsPerSec"), "OneMinuteRate"),
+                number(beans, topics("FailedProduceRequestsPerSec"), "OneMinuteRate"));
+    }
+
+    private static ObjectName topics(String name) throws JMException {
+        return new ObjectName("kafka.server:type=BrokerTopicMetrics,name=" + name);
+    }
+
+    private static Duration millis(double millis) {
+        return Duration.ofNanos(Math.round(millis * 1e6));
+    }
+
+    private static double number(MBeanServerConnection beans, ObjectName bean, String attribute)
+            throws IOException, JMException {
+        double value = ((Number) beans.getAttribute(bean, attribute)).doubleValue();
+        return Double.isFinite(value) ? value : 0;
     }
 
     @PreDestroy

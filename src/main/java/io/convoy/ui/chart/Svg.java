@@ -66,6 +66,16 @@ final class Svg {
         text.append("\"/>");
     }
 
+    /** A line through all of these points. */
+    void lines(String style, double[] x, double[] y) {
+        open("path").with("class", style).append(" d=\"M");
+        for (int place = 0; place < x.length; place++) {
+            text.append(place == 0 ? "" : "L");
+            point(x[place], y[place]);
+        }
+        text.append("\"/>");
+    }
+
     void words(String style, double x, double y, String words) {
         open("text").with("class", style).with("x", x).with("y", y).in();
         say(words).close("text");

@@ -1,4 +1,4 @@
-/** Pictures for pages, as SVG of values: no clock, no framework. Its door is {@link GanttChart}. */
+/** Pictures for pages, as SVG of values: no clock, no framework. Its doors are {@link GanttChart} and {@link LatencyChart}. */
 @NullMarked
 package io.convoy.ui.chart;
 

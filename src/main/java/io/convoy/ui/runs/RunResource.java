@@ -7,6 +7,7 @@ import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.Runs;
+import io.convoy.execution.latency.Latencies;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
@@ -37,18 +38,20 @@ class RunResource {
     private final Pages pages;
     private final Runs runs;
     private final RunOrders orders;
+    private final Latencies latencies;
     private final CallerRights rights;
 
-    RunResource(Pages pages, Runs runs, RunOrders orders, CallerRights rights) {
+    RunResource(Pages pages, Runs runs, RunOrders orders, Latencies latencies, CallerRights rights) {
         this.pages = pages;
         this.runs = runs;
         this.orders = orders;
+        this.latencies = latencies;
         this.rights = rights;
     }
 
     /** Phases, the present step, the steps of one phase, and buttons that say what they will do. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record RunPage(PageView page, RunView view) implements TemplateInstance {}
+    record RunPage(PageView page, RunView view, @Nullable ClientsView clients) implements TemplateInstance {}
 
     @GET
     @Needs(Permission.FLEET_READ)
@@ -61,7 +64,10 @@ class RunResource {
                 .map(Integer::parseInt);
         String reason = rights.told(report.run().state().reason());
         return new RunPage(
-                page.titled("Run of " + report.run().cluster()), RunView.of(report, reason, chosen, page.now()));
+                page.titled("Run of " + report.run().cluster()),
+                RunView.of(report, reason, chosen, page.now()),
+                ClientsView.of(latencies.of(report.run().id(), ClientsView.MOST), page.zone())
+                        .orElse(null));
     }
 
     @POST

@@ -3,12 +3,15 @@ package io.convoy.cassandra.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.Refusal;
 import io.convoy.base.SecretReference;
+import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.ContactPoints;
 import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.execution.run.ClientLatency;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
@@ -18,6 +21,7 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.TestLab;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -66,6 +70,27 @@ class CassandraDiscoveryIT {
         assertThatThrownBy(() -> new CassandraDiscovery(rig.links()).discover(way(nobody, Optional.empty())))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining(nobody.toString());
+    }
+
+    @Test
+    void theNodesTellHowLongTheirClientsWait() {
+        CassandraLatencyProbe probe = new CassandraLatencyProbe(rig.links());
+        ClusterConnections link = rig.links().to(rig.cluster());
+
+        // A node reckons its rates every five seconds.
+        ClientLatency felt = await().atMost(Duration.ofMinutes(2))
+                .until(
+                        () -> {
+                            for (int read = 0; read < 20; read++) {
+                                link.anyCql().rows("SELECT role FROM system_auth.roles WHERE role = ?", "cassandra");
+                            }
+                            return probe.latency(rig.cluster());
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+
+        assertThat(felt.median()).isPositive().isLessThanOrEqualTo(felt.p99());
+        assertThat(felt.p99()).isLessThan(Duration.ofMinutes(1));
     }
 
     private static Access way(Endpoint address, Optional<SecretReference> credentials) {

@@ -20,6 +20,7 @@ import io.convoy.kafka.clients.BrokerBeans;
 import io.convoy.kafka.clients.ClientNaming;
 import io.convoy.kafka.clients.LeaveClientsHandler;
 import io.convoy.kafka.clients.NameClientsHandler;
+import io.convoy.kafka.clients.ProducerWaits;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
@@ -249,6 +250,9 @@ class SharedClusterMoveIT {
                             .and(says("forgotten of").negate()));
         }
         Outcome end = rig.goOn(proof, step, Outcome.Done.class::isInstance);
+        assertThat(ProducerWaits.of(rig.cluster(), rig.links(), beans))
+                .as("what the witness' producers feel")
+                .hasValueSatisfying(felt -> assertThat(felt.p99()).isPositive());
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
         beans.close();
 

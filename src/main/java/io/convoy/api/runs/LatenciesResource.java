@@ -1,0 +1,73 @@
+package io.convoy.api.runs;
+
+import io.convoy.api.http.Needs;
+import io.convoy.api.http.Page;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.execution.engine.Runs;
+import io.convoy.execution.latency.Latencies;
+import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.identity.roles.Permission;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import java.time.Duration;
+import java.time.Instant;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** What the clients of a cluster have felt while a run moved it. */
+@Path("/api/v1/runs/{id}/latencies")
+@Blocking
+class LatenciesResource {
+
+    private static final int MOST = 1_000;
+
+    private final Runs runs;
+    private final Latencies latencies;
+
+    LatenciesResource(Runs runs, Latencies latencies) {
+        this.runs = runs;
+        this.latencies = latencies;
+    }
+
+    /**
+     * A sample.
+     *
+     * @param medianMillis half of the requests were answered sooner
+     * @param p99Millis 99 of 100 requests were answered sooner, on the slowest node
+     */
+    public record LatencyBody(
+            Instant at, double medianMillis, double p99Millis, double requestsPerSecond, double failuresPerSecond) {
+
+        static LatencyBody of(Sample sample) {
+            return new LatencyBody(
+                    sample.at(),
+                    millis(sample.latency().median()),
+                    millis(sample.latency().p99()),
+                    sample.latency().requests(),
+                    sample.latency().failures());
+        }
+
+        private static double millis(Duration duration) {
+            return duration.toNanos() / 1e6;
+        }
+    }
+
+    @GET
+    @Needs(Permission.FLEET_READ)
+    @Operation(
+            summary = "How long the clients of the run's cluster waited, oldest first",
+            description =
+                    "As its nodes measured it by JMX: one sample a minute for the last day, one in ten minutes before"
+                            + " that. Where there are more than " + MOST
+                            + ", the worst of each stretch of time. Empty for Kafka"
+                            + " clusters whose inventory has no access.jmx")
+    public Page<LatencyBody> list(@PathParam("id") String id) {
+        RunId run = RunId.parse(id);
+        if (runs.find(run).isEmpty()) {
+            throw Refusal.notFound("There is no run " + run);
+        }
+        return new Page<>(latencies.of(run, MOST).stream().map(LatencyBody::of).toList(), null);
+    }
+}

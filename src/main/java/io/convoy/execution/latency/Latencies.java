@@ -1,0 +1,69 @@
+package io.convoy.execution.latency;
+
+import io.convoy.base.RunId;
+import io.convoy.execution.run.ClientLatency;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.store.RunStore;
+import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** What the clients of clusters in runs have felt: a sample a minute for the last day, one in ten minutes before. */
+@ApplicationScoped
+public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.Key> {
+
+    private final RunStore runs;
+
+    Latencies(RunStore runs) {
+        this.runs = runs;
+    }
+
+    /** What was felt at a moment. */
+    public record Sample(Instant at, ClientLatency latency) {}
+
+    /** In their order; where there are more than {@code most}, the worst of each stretch of time. */
+    @Transactional
+    public List<Sample> of(RunId run, int most) {
+        List<Sample> all = list("run = ?1 order by at", run.value()).stream()
+                .map(LatencyRow::sample)
+                .toList();
+        int stretch = (all.size() + most - 1) / most;
+        List<Sample> worst = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += stretch) {
+            all.subList(from, Math.min(all.size(), from + stretch)).stream()
+                    .max(Comparator.comparing(
+                                    (Sample sample) -> sample.latency().failures())
+                            .thenComparing(sample -> sample.latency().p99()))
+                    .ifPresent(worst::add);
+        }
+        return worst;
+    }
+
+    /** Runs that go on and have no sample of this minute, whichever Convoy takes them. */
+    @Transactional
+    List<Run> due(Instant minute) {
+        return runs.activeRuns().stream()
+                .filter(run -> findByIdOptional(new LatencyRow.Key(run.id().value(), minute))
+                        .isEmpty())
+                .toList();
+    }
+
+    @Transactional
+    void keep(RunId run, Instant minute, ClientLatency latency) {
+        LatencyRow.Key key = new LatencyRow.Key(run.value(), minute);
+        // Another Convoy may have been quicker.
+        if (findByIdOptional(key).isEmpty()) {
+            persist(new LatencyRow(key, latency));
+        }
+    }
+
+    /** Of what is older, one sample in ten minutes stays. */
+    @Transactional
+    void thin(Instant before) {
+        delete("at < ?1 and mod(extract(minute from at), 10) <> 0", before);
+    }
+}

@@ -1,0 +1,78 @@
+package io.convoy.execution.latency;
+
+import io.convoy.base.RunId;
+import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasks;
+import io.convoy.execution.run.ClientLatency;
+import io.convoy.execution.run.LatencyProbe;
+import io.convoy.execution.run.Run;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.store.InventoryStore;
+import io.quarkus.arc.All;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/** Asks the clusters in runs every minute what their clients feel. */
+@ApplicationScoped
+class LatencyMonitor {
+
+    private static final Logger LOG = Logger.getLogger(LatencyMonitor.class);
+    private static final Duration WHOLE = Duration.ofDays(1);
+
+    private final List<LatencyProbe> probes;
+    private final Latencies latencies;
+    private final InventoryStore inventory;
+    private final KeyedTasks<RunId> tasks;
+    private final Clock clock;
+
+    LatencyMonitor(
+            @All List<LatencyProbe> probes,
+            Latencies latencies,
+            InventoryStore inventory,
+            BackgroundWork background,
+            Clock clock) {
+        this.probes = probes;
+        this.latencies = latencies;
+        this.inventory = inventory;
+        this.tasks = background.tasks("Keeping the client latencies of run");
+        this.clock = clock;
+    }
+
+    @Scheduled(identity = "client-latencies", every = "20s", concurrentExecution = ConcurrentExecution.SKIP)
+    void begin() {
+        Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
+        latencies.due(minute).forEach(run -> tasks.begin(run.id(), () -> sample(run, minute)));
+    }
+
+    private void sample(Run run, Instant minute) {
+        inventory
+                .find(run.cluster())
+                .flatMap(this::ask)
+                .ifPresent(latency -> latencies.keep(run.id(), minute, latency));
+    }
+
+    private Optional<ClientLatency> ask(Cluster cluster) {
+        try {
+            return probes.stream()
+                    .filter(probe -> probe.probes(cluster))
+                    .findFirst()
+                    .flatMap(probe -> probe.latency(cluster));
+        } catch (RuntimeException e) {
+            LOG.debugf(e, "Convoy cannot see what the clients of cluster %s feel", cluster.name());
+            return Optional.empty();
+        }
+    }
+
+    @Scheduled(identity = "old-latencies", every = "1h", concurrentExecution = ConcurrentExecution.SKIP)
+    void thin() {
+        latencies.thin(clock.instant().minus(WHOLE));
+    }
+}

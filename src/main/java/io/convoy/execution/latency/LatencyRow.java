@@ -1,0 +1,64 @@
+package io.convoy.execution.latency;
+
+import io.convoy.execution.run.ClientLatency;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
+import jakarta.persistence.Table;
+import java.io.Serializable;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.UUID;
+
+/** A row of {@code run_latency}. */
+@Entity
+@Table(name = "run_latency")
+@IdClass(LatencyRow.Key.class)
+class LatencyRow {
+
+    /** One sample of a run in each minute. */
+    record Key(UUID run, Instant at) implements Serializable {}
+
+    @Id
+    UUID run;
+
+    @Id
+    Instant at;
+
+    @Column(name = "median_micros")
+    long medianMicros;
+
+    @Column(name = "p99_micros")
+    long p99Micros;
+
+    /** A second. */
+    @Column
+    double requests;
+
+    /** A second. */
+    @Column
+    double failures;
+
+    protected LatencyRow() {}
+
+    LatencyRow(Key key, ClientLatency latency) {
+        this.run = key.run();
+        this.at = key.at();
+        this.medianMicros = latency.median().dividedBy(ChronoUnit.MICROS.getDuration());
+        this.p99Micros = latency.p99().dividedBy(ChronoUnit.MICROS.getDuration());
+        this.requests = latency.requests();
+        this.failures = latency.failures();
+    }
+
+    Latencies.Sample sample() {
+        return new Latencies.Sample(
+                at,
+                new ClientLatency(
+                        Duration.of(medianMicros, ChronoUnit.MICROS),
+                        Duration.of(p99Micros, ChronoUnit.MICROS),
+                        requests,
+                        failures));
+    }
+}

@@ -1,0 +1,55 @@
+package io.convoy.kafka.clients;
+
+import io.convoy.execution.run.ClientLatency;
+import io.convoy.execution.run.LatencyProbe;
+import io.convoy.inventory.model.Access.Jmx;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Kind;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/** Asks the brokers by JMX how long producers wait, where the inventory says how; a broker that is silent does not count. */
+@Singleton
+final class KafkaLatencyProbe implements LatencyProbe {
+
+    private static final Logger LOG = Logger.getLogger(KafkaLatencyProbe.class);
+
+    private final KafkaConnections links;
+    private final BrokerBeans beans;
+
+    KafkaLatencyProbe(KafkaConnections links, BrokerBeans beans) {
+        this.links = links;
+        this.beans = beans;
+    }
+
+    @Override
+    public boolean probes(Cluster cluster) {
+        return cluster.kind() == Kind.KAFKA && jmx(cluster).isPresent();
+    }
+
+    private static Optional<Jmx> jmx(Cluster cluster) {
+        return cluster.access().flatMap(RetiringBrokerUsage::jmx);
+    }
+
+    @Override
+    public Optional<ClientLatency> latency(Cluster cluster) {
+        LiveClients live = links.to(cluster).through(LiveClients::new);
+        return jmx(cluster)
+                .flatMap(jmx -> ClientLatency.of(live.brokers().values().parallelStream()
+                        .flatMap(address -> latency(address, jmx))
+                        .toList()));
+    }
+
+    private Stream<ClientLatency> latency(String address, Jmx jmx) {
+        try {
+            return Stream.of(beans.latency(address, jmx));
+        } catch (UnreachableKafkaException e) {
+            LOG.debugf(e, "The broker at %s does not tell how long producers wait", address);
+            return Stream.empty();
+        }
+    }
+}

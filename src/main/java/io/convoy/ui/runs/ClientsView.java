@@ -1,0 +1,92 @@
+package io.convoy.ui.runs;
+
+import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.run.ClientLatency;
+import io.convoy.ui.chart.LatencyChart;
+import io.quarkus.qute.RawString;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What the clients of the run's cluster have felt.
+ *
+ * @param moments the latest first
+ * @param chart the same as a picture
+ */
+record ClientsView(List<Moment> moments, RawString chart) {
+
+    /** Samples that a page shows: more than a picture has room for helps nobody. */
+    static final int MOST = 200;
+
+    /** Empty where nobody has told yet. */
+    static Optional<ClientsView> of(List<Sample> samples, ZoneId zone) {
+        if (samples.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Moment> moments = samples.stream()
+                .map(sample -> new Moment(sample.at(), sample.latency()))
+                .sorted((one, other) -> other.at().compareTo(one.at()))
+                .toList();
+        List<LatencyChart.Point> points =
+                samples.stream().map(ClientsView::point).toList();
+        return Optional.of(new ClientsView(moments, new RawString(LatencyChart.of(points, zone))));
+    }
+
+    private static LatencyChart.Point point(Sample sample) {
+        return new LatencyChart.Point(
+                sample.at(),
+                millis(sample.latency().median()),
+                millis(sample.latency().p99()),
+                sample.latency().failures() > 0);
+    }
+
+    private static double millis(Duration duration) {
+        return duration.toNanos() / 1e6;
+    }
+
+    public Moment latest() {
+        return moments.get(0);
+    }
+
+    /** A sample in words. */
+    record Moment(Instant at, ClientLatency latency) {
+
+        public String median() {
+            return words(latency.median());
+        }
+
+        public String p99() {
+            return words(latency.p99());
+        }
+
+        public String requests() {
+            return rate(latency.requests());
+        }
+
+        public String failures() {
+            return rate(latency.failures());
+        }
+
+        public boolean hasFailures() {
+            return latency.failures() > 0;
+        }
+
+        private static String words(Duration duration) {
+            double millis = millis(duration);
+            if (millis >= 1_000) {
+                return String.format(Locale.ROOT, "%.1f s", millis / 1_000);
+            }
+            return millis < 10 ? String.format(Locale.ROOT, "%.1f ms", millis) : Math.round(millis) + " ms";
+        }
+
+        private static String rate(double aSecond) {
+            return aSecond > 0 && aSecond < 10
+                    ? String.format(Locale.ROOT, "%.2f", aSecond)
+                    : String.valueOf(Math.round(aSecond));
+        }
+    }
+}

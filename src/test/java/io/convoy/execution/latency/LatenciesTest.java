@@ -1,0 +1,96 @@
+package io.convoy.execution.latency;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import io.convoy.PostgresForTests;
+import io.convoy.base.RunId;
+import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.run.ClientLatency;
+import io.convoy.execution.run.RunRig;
+import io.convoy.plan.model.GeneralStep.Gate;
+import io.convoy.plan.model.Undo;
+import io.convoy.ui.PretendedRun;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What was felt, over a real PostgreSQL, as the API and the console tell it. */
+@QuarkusTest
+@QuarkusTestResource(PostgresForTests.class)
+class LatenciesTest {
+
+    private static final Instant NOON = Instant.parse("2026-12-18T12:00:00Z");
+
+    private final RunRig.Parts parts;
+    private final Latencies latencies;
+
+    private RunRig rig;
+
+    LatenciesTest(RunRig.Parts parts, Latencies latencies) {
+        this.parts = parts;
+        this.latencies = latencies;
+    }
+
+    @BeforeEach
+    void begin() {
+        rig = parts.begin(cluster ->
+                RunRig.plan(cluster, List.of(RunRig.step("wait", new Gate("wait"), Undo.none("It stays.")))));
+    }
+
+    @AfterEach
+    void end() {
+        rig.end();
+    }
+
+    @Test
+    void aRunHasOneSampleAMinuteAndOfOldOnesOneInTen() {
+        assertThat(latencies.due(NOON)).extracting(run -> run.id()).contains(rig.run);
+        for (int minute = 0; minute < 25; minute++) {
+            latencies.keep(rig.run, NOON.plusSeconds(60L * minute), felt(minute, 0));
+            latencies.keep(rig.run, NOON.plusSeconds(60L * minute), felt(999, 0));
+        }
+        assertThat(latencies.due(NOON)).extracting(run -> run.id()).doesNotContain(rig.run);
+
+        latencies.thin(NOON.plusSeconds(20 * 60));
+
+        assertThat(latencies.of(rig.run, 100))
+                .extracting(Sample::at)
+                .hasSize(7)
+                .startsWith(NOON, NOON.plusSeconds(600), NOON.plusSeconds(1_200));
+    }
+
+    @Test
+    void whereThereIsNoRoomForAllTheWorstIsShown() {
+        RunId run = RunId.parse(
+                PretendedRun.started("felt-" + UUID.randomUUID().toString().substring(0, 8)));
+        latencies.keep(run, NOON, felt(500, 0));
+        latencies.keep(run, NOON.plusSeconds(60), felt(20, 3));
+        latencies.keep(run, NOON.plusSeconds(120), felt(30, 0));
+
+        assertThat(latencies.of(run, 2)).extracting(Sample::latency).containsExactly(felt(20, 3), felt(30, 0));
+        given().get("/api/v1/runs/" + run + "/latencies")
+                .then()
+                .statusCode(200)
+                .body("items.size()", is(3))
+                .body("items[0].p99Millis", is(500f))
+                .body("items[1].failuresPerSecond", is(3f));
+        given().get("/ui/runs/" + run)
+                .then()
+                .statusCode(200)
+                .body(containsString("99 of 100 within 30 ms"))
+                .body(containsString("class=\"g-p99\""));
+    }
+
+    private static ClientLatency felt(long p99, double failures) {
+        return new ClientLatency(Duration.ofMillis(1), Duration.ofMillis(p99), 250, failures);
+    }
+}

@@ -1,0 +1,26 @@
+package io.convoy.execution.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClientLatencyTest {
+
+    @Test
+    void theSlowestNodeCountsForTheTailAndEachNodeByItsRequestsForTheMiddle() {
+        assertThat(ClientLatency.of(List.of(felt(1, 10, 300, 0), felt(5, 80, 100, 0.5))))
+                .hasValue(felt(2, 80, 400, 0.5));
+    }
+
+    @Test
+    void whereNobodyAsksNobodyWaits() {
+        assertThat(ClientLatency.of(List.of(felt(900, 900, 0.001, 0)))).isEmpty();
+        assertThat(ClientLatency.of(List.of())).isEmpty();
+    }
+
+    private static ClientLatency felt(long median, long p99, double requests, double failures) {
+        return new ClientLatency(Duration.ofMillis(median), Duration.ofMillis(p99), requests, failures);
+    }
+}

@@ -1,0 +1,17 @@
+package io.convoy.kafka.clients;
+
+import io.convoy.execution.run.ClientLatency;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.client.KafkaConnections;
+import java.util.Optional;
+
+/** What brokers tell of their producers, for tests that have brokers. */
+public final class ProducerWaits {
+
+    private ProducerWaits() {}
+
+    public static Optional<ClientLatency> of(Cluster cluster, KafkaConnections links, BrokerBeans beans) {
+        KafkaLatencyProbe probe = new KafkaLatencyProbe(links, beans);
+        return probe.probes(cluster) ? probe.latency(cluster) : Optional.empty();
+    }
+}
