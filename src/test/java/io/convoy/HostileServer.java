@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
@@ -29,6 +30,8 @@ public final class HostileServer implements AutoCloseable {
         HUGE_KAFKA,
         /** Says something every now and then, so that nobody who waits for the next byte gives up. */
         DRIPPING,
+        /** A web server, whose first four letters are a length of 1.2 GB to Kafka's client. */
+        WEB,
         /** Hangs up at once. */
         GONE
     }
@@ -103,6 +106,10 @@ public final class HostileServer implements AutoCloseable {
                 while (!over.await(50, TimeUnit.MILLISECONDS)) {
                     out.write(0);
                 }
+            }
+            case WEB -> {
+                out.write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                over.await();
             }
             case GONE -> out.flush();
         }

@@ -34,6 +34,9 @@ public final class KafkaConnections {
      */
     private static final Duration ONE_BROKER = Duration.ofSeconds(4);
 
+    /** Of each broker; all answers under way together have a limit (decision 16). */
+    private static final int FETCH_BYTES = 1 << 20;
+
     private static final Duration CLOSE = Duration.ofSeconds(2);
 
     private final Map<String, Link> links = new ConcurrentHashMap<>();
@@ -97,6 +100,7 @@ public final class KafkaConnections {
         all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        all.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
         return made(way, () -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
