@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.model;
 
+import io.convoy.base.ByteSize;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +61,24 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
 
     /** The storage class of its data volumes. */
     public Optional<String> storageClass() {
-        String[] path = {"storageConfig", "cassandraDataVolumeClaimSpec", "storageClassName"};
+        return text("storageConfig", "cassandraDataVolumeClaimSpec", "storageClassName");
+    }
+
+    /** The size of all its data volumes together; empty where it is not written as in {@code 500Gi} or {@code 2T}. */
+    public Optional<ByteSize> storage() {
+        return text("storageConfig", "cassandraDataVolumeClaimSpec", "resources", "requests", "storage")
+                .filter(quantity -> quantity.matches("\\d{1,6}(\\.\\d+)?[MGT]i?"))
+                .map(quantity -> new ByteSize((long) (bytes(quantity) * size())));
+    }
+
+    private static double bytes(String quantity) {
+        String unit = quantity.replaceFirst("[\\d.]+", "");
+        return Double.parseDouble(quantity.replace(unit, ""))
+                * Math.pow(unit.endsWith("i") ? 1024 : 1000, "KMGT".indexOf(unit.charAt(0)) + 1);
+    }
+
+    /** What it says there itself, or the cluster does. */
+    public Optional<String> text(String... path) {
         return own.text(path).or(() -> common.text(path));
     }
 }

@@ -235,6 +235,7 @@ final class KubernetesFindings {
                                 + " target.access.kubernetes."));
         move.manifest().ifPresent(manifest -> {
             storage(view, manifest);
+            findings.addAll(RingFindings.of(move, move.old().orElseThrow(), new K8ssandraCluster(manifest)));
             if (move.newPlace().isSamePlace(move.oldPlace())) {
                 blocker(
                         "cluster " + move.newPlace(),

@@ -3,15 +3,19 @@ package io.convoy.kubernetes.planning;
 import static java.util.Collections.singletonMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.kubernetes.client.TestSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shapes of clusters that people have: each is planned, or refused with the reason. */
 class KubernetesFindingsTest {
@@ -102,6 +106,28 @@ class KubernetesFindingsTest {
         assertThat(move.changes())
                 .contains("cassandra.storageConfig.cassandraDataVolumeClaimSpec.storageClassName: gp3 → premium")
                 .anyMatch(change -> change.startsWith("reaper.autoScheduling"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {cassandra: {clusterName: other}}                                       | BLOCKER | and other
+            {cassandra: {serverVersion: 3.11.17}}                                   | BLOCKER | and 3.11
+            {cassandra: {serverType: dse}}                                          | BLOCKER | cassandra and dse
+            {cassandra: {config: {cassandraYaml: {partitioner: RandomPartitioner}}}} | BLOCKER | and RandomPartitioner
+            {cassandra: {additionalSeeds: [seed.example.com]}}                      | BLOCKER | ignores host names
+            {cassandra: {datacenters: [{metadata: {name: dc9}, size: 3}]}}          | BLOCKER | would not have it
+            {externalDatacenters: [DC_OLD]}                                         | BLOCKER | It lacks dc_old
+            {cassandra: {config: {cassandraYaml: {num_tokens: 3}}}}                 | WARNING | num_tokens is 3 instead of
+            {cassandra: {storageConfig: {cassandraDataVolumeClaimSpec: {resources: {requests: {storage: 1Gi}}}}}} | WARNING | have 3GiB together
+            {cassandra: {storageConfig: {cassandraDataVolumeClaimSpec: {resources: {requests: {storage: 1.5G}}}}}} | WARNING | Its volumes have
+            """)
+    void aTemplateThatDoesNotFitTheRingIsFoundOut(String spec, Severity severity, String words) throws IOException {
+        Resource template = new Resource(Map.of("spec", new YAMLMapper().readValue(spec, Object.class)));
+
+        assertThat(KubernetesFindings.of(move(template)))
+                .anyMatch(finding ->
+                        finding.severity() == severity && finding.message().contains(words));
+        assertThat(findings()).noneMatch(finding -> finding.message().contains(words));
     }
 
     @Test
