@@ -137,7 +137,10 @@ public record DatacenterMigration(
 
     /** Those that the plan brings in. */
     public List<String> newDatacenters() {
-        return together().stream().map(DatacenterMigration::targetName).toList();
+        return cluster.target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .map(each -> each.datacenter().name())
+                .toList();
     }
 
     /** The datacenters that are there without the new ones. */
@@ -163,7 +166,11 @@ public record DatacenterMigration(
         if (observed.isEmpty()) {
             return inventoryNodes(source).toList();
         }
-        return members(source).stream().map(this::named).toList();
+        Map<Optional<String>, PlannedNode> known = inventoryNodes(source)
+                .collect(Collectors.toMap(PlannedNode::address, node -> node, (first, other) -> first));
+        return members(source).stream()
+                .map(member -> named(member, Optional.ofNullable(known.get(Optional.of(member.address())))))
+                .toList();
     }
 
     public List<PlannedNode> targetNodes() {
@@ -244,10 +251,7 @@ public record DatacenterMigration(
         return all / cluster.nodeCount() * sourceNodes().size();
     }
 
-    private PlannedNode named(Member member) {
-        Optional<PlannedNode> known = inventoryNodes(source)
-                .filter(node -> node.address().equals(Optional.of(member.address())))
-                .findFirst();
+    private static PlannedNode named(Member member, Optional<PlannedNode> known) {
         return new PlannedNode(
                 known.map(PlannedNode::name).orElse(member.address()),
                 member.rack(),
