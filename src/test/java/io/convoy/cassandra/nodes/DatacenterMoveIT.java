@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.convoy.base.RunId;
 import io.convoy.cassandra.leases.HeldLeases;
 import io.convoy.cassandra.leases.LimitsOfNodes;
 import io.convoy.cassandra.leases.SendingPace;
@@ -20,6 +21,7 @@ import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.marks.HeldMarks;
+import io.convoy.cassandra.model.Allowance;
 import io.convoy.cassandra.model.CrossingLevel;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.Member;
@@ -42,6 +44,7 @@ import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.hooks.freeze.NodeGuard;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
@@ -72,6 +75,7 @@ import io.convoy.provision.NodeOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -419,15 +423,30 @@ class DatacenterMoveIT {
     void nodesSendAsFastAsThePlanSaysAndAsBeforeAfterwards() {
         Map<String, Double> before = LimitsOfNodes.of(rig, source.addresses());
         RebuildDatacenter step = new RebuildDatacenter(NEW, OLD, List.of("bulk"), 3, Optional.of(7L << 20));
-        RebuildHandler handler = rebuildHandler();
-        rig.until(handler, step, outcome -> true);
+        // So little is copied that one look may be enough, and at its end the nodes have their limits back.
+        List<Map<String, Double>> meanwhile = new ArrayList<>();
+        // One that has not seen clients wait in an earlier test, and so does not slow down.
+        try (MoveRig convoy = new MoveRig(TestLab.CLUSTER, source.addresses())) {
+            SendingPace watched = new SendingPace(LEASES, convoy.links()) {
+                @Override
+                public void keep(
+                        Cluster cluster,
+                        RunId run,
+                        Collection<String> nodes,
+                        Optional<Long> bytesPerSecond,
+                        Allowance allowance) {
+                    super.keep(cluster, run, nodes, bytesPerSecond, allowance);
+                    meanwhile.add(LimitsOfNodes.of(rig, source.addresses()));
+                }
+            };
 
-        assertThat(LimitsOfNodes.of(rig, source.addresses()))
+            convoy.complete(new RebuildHandler(convoy.links(), RebuildSettings.USUAL, watched), step);
+        }
+
+        assertThat(meanwhile).anySatisfy(limits -> assertThat(limits)
                 .containsEntry(source.addresses().get(0) + " InterDCStreamThroughputMebibytesPerSec", 7.0)
-                .containsEntry(source.addresses().get(1) + " EntireSSTableInterDCStreamThroughputMebibytesPerSec", 7.0);
-
-        assertThat(rig.goOn(handler, step, outcome -> !(outcome instanceof Outcome.Waiting)))
-                .isInstanceOf(Outcome.Done.class);
+                .containsEntry(
+                        source.addresses().get(1) + " EntireSSTableInterDCStreamThroughputMebibytesPerSec", 7.0));
         assertThat(LimitsOfNodes.of(rig, source.addresses())).isEqualTo(before);
         assertThat(LEASES.of(rig.cluster().name())).isEmpty();
     }

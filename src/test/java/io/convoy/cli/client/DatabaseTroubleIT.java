@@ -113,7 +113,9 @@ class DatabaseTroubleIT {
                             .isEqualTo(503));
 
             assertThat(talkers.delivered()).isEqualTo(before);
-            assertThat(runs.states(talkers.runs())).isSubsetOf("PENDING", "RUNNING", "WAITING");
+            // A quick one may have ended before the disk was full; the one that was held cannot have.
+            assertThat(runs.states(talkers.runs())).isSubsetOf("PENDING", "RUNNING", "WAITING", "SUCCEEDED");
+            assertThat(runs.states(List.of(cell.run()))).containsExactly("RUNNING");
             assertThat(told(logged))
                     .as("log while the disk was full")
                     .anyMatch(line -> line.contains(STANDSTILL) && line.contains("could not extend file"))
