@@ -26,6 +26,7 @@
     <kafka-clients.version>4.3.1</kafka-clients.version>
     <zookeeper.version>3.9.5</zookeeper.version>
     <mima.version>2.4.45</mima.version>
+    <httpclient.version>5.6.5</httpclient.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <fastcsv.version>3.7.0</fastcsv.version>
@@ -46,6 +47,8 @@
     <!-- The last Error Prone that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
+    <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</tests.jvm>
   </properties>
 
   <dependencyManagement>
@@ -197,6 +200,12 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-jdk</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- For webhooks: unlike the JDK's client it connects to the addresses that it is given. -->
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <version>${httpclient.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -464,6 +473,7 @@
                 <configuration>
                   <excludedGroups>io.quarkus.test.junit.QuarkusTest</excludedGroups>
                   <forkCount>2</forkCount>
+                  <argLine>${tests.jvm}</argLine>
                 </configuration>
               </execution>
               <execution>
@@ -474,9 +484,29 @@
                 </goals>
                 <configuration>
                   <groups>io.quarkus.test.junit.QuarkusTest</groups>
+                  <argLine>${tests.jvm}</argLine>
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>all-integration-tests</id>
+      <activation>
+        <property>
+          <name>!it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <argLine>${tests.jvm}</argLine>
+            </configuration>
           </plugin>
         </plugins>
       </build>
@@ -512,6 +542,9 @@
     <profile>
       <!-- A million simulated programs, a hundred thousand attacks on the API, and every kind of step killed at the commit of its outcome: takes hours. -->
       <id>nightly</id>
+      <properties>
+        <tests.jvm>-XX:+UseParallelGC</tests.jvm>
+      </properties>
       <build>
         <plugins>
           <plugin>

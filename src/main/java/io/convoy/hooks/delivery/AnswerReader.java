@@ -57,7 +57,7 @@ public final class AnswerReader {
     /** A 2xx may still carry another answer than yes, and 202 without one says that it has only been heard. */
     private WebhookAnswer accepted() {
         if (reply.cut()) {
-            return failed("its answer is longer than " + HookPost.MOST_READ + " bytes");
+            return failed("its answer is longer than " + HookClient.MOST_READ + " bytes");
         }
         if (body.isEmpty() && reply.body().stripLeading().startsWith("{")) {
             return failed("its answer looks like JSON but is not valid");

@@ -9,7 +9,7 @@ public sealed interface HookReply {
      * An HTTP answer.
      *
      * @param retryAfter the header, as it was sent
-     * @param body at most the first {@link HookPost#MOST_READ} bytes
+     * @param body at most the first {@link HookClient.MOST_READ} bytes
      * @param cut whether there was more of it
      */
     record Answered(int status, Optional<String> retryAfter, String body, boolean cut) implements HookReply {}

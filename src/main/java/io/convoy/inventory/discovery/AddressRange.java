@@ -4,6 +4,7 @@ import io.convoy.inventory.model.Quoted;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Addresses with the same first bits, written {@code 10.2.0.0/16}; without a slash, the one address. */
 public record AddressRange(InetAddress first, int bits) {
@@ -37,5 +38,15 @@ public record AddressRange(InetAddress first, int bits) {
 
     private static boolean isSet(byte[] address, int bit) {
         return (address[bit / Byte.SIZE] & (0x80 >> (bit % Byte.SIZE))) != 0;
+    }
+
+    /** Whether no server of anybody's stands there, but perhaps the service that tells a cloud's machine its credentials. */
+    public static boolean isPrivileged(InetAddress address) {
+        // Most clouds have it at a link-local address; these are AWS's over IPv6, Azure's, Alibaba's and Oracle's.
+        return address.isLinkLocalAddress()
+                || address.isAnyLocalAddress()
+                || address.isMulticastAddress()
+                || Stream.of("fd00:ec2::/32", "168.63.129.16", "100.100.100.200", "192.0.0.192")
+                        .anyMatch(range -> parse(range).contains(address));
     }
 }

@@ -11,6 +11,7 @@ import io.convoy.base.StepId;
 import io.convoy.hooks.delivery.Automation.Answer;
 import io.convoy.hooks.delivery.HookReply.Answered;
 import io.convoy.hooks.delivery.HookReply.NoAnswer;
+import io.convoy.hooks.delivery.HooksConfig.Subscriber;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,7 @@ class HookPostTest {
         return switch (message.path()) {
             case "/moved" ->
                 new Answer(307, "", List.of("Location", automation().url() + "/ok"));
-            case "/endless" -> Answer.of(200, "x".repeat(10 * HookPost.MOST_READ));
+            case "/endless" -> Answer.of(200, "x".repeat(10 * HookClient.MOST_READ));
             case "/silent" -> keepSilent();
             default -> new Answer(503, "busy", List.of("Retry-After", "7"));
         };
@@ -161,7 +162,7 @@ class HookPostTest {
     @Test
     void itReadsNoMoreOfAnAnswerThanItMay() {
         assertThat(post("/endless", Optional.empty())).isInstanceOfSatisfying(Answered.class, answered -> {
-            assertThat(answered.body()).hasSize(HookPost.MOST_READ);
+            assertThat(answered.body()).hasSize(HookClient.MOST_READ);
             assertThat(answered.cut()).isTrue();
         });
     }

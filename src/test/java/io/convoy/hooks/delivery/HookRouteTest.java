@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.inventory.discovery.AddressRange;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,14 +52,13 @@ class HookRouteTest {
 
         assertThat(narrow.allows(InetAddress.getByName("10.2.0.1"))).isTrue();
         assertThat(narrow.allows(InetAddress.getByName("10.3.0.1"))).isFalse();
-        assertThatThrownBy(() -> narrow.check(URI.create("http://127.0.0.1/?token=hunter2")))
+        assertThatThrownBy(() -> narrow.resolve("localhost"))
                 .hasMessageContaining("convoy.hooks.addresses")
-                .hasMessageNotContaining("hunter2");
+                .hasMessageNotContaining("localhost");
     }
 
     @Test
     void numbersThatMeanAnAddressAreSeenThrough() {
-        assertThatThrownBy(() -> usual.check(URI.create("http://2852039166/latest/meta-data")))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> usual.resolve("2852039166")).isInstanceOf(IllegalStateException.class);
     }
 }
