@@ -3,13 +3,14 @@ package io.convoy.cli.commands;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.demo.Demo;
+import io.convoy.cli.demo.DemoBank;
 import io.convoy.cli.demo.DemoClicks;
 import io.convoy.cli.demo.DemoOrder;
 import io.convoy.cli.demo.DemoPayments;
 import io.convoy.cli.demo.DemoPlace;
 import io.convoy.cli.demo.DemoShop;
 import io.convoy.cli.demo.DemoSource;
-import io.convoy.cli.demo.Narrator;
+import io.convoy.cli.output.Narrator;
 import io.convoy.cli.server.ConvoyHome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ final class DemoCommand implements Callable<Integer> {
             names = "--inventory",
             paramLabel = "FILE",
             description = "The inventory that the demo imports (default: inventory/demo.yaml, or"
-                    + " inventory/demo-k8ssandra.yaml).")
+                    + " that of --k8ssandra or --bank beside it).")
     @Nullable
     Path inventory;
 
@@ -73,6 +74,13 @@ final class DemoCommand implements Callable<Integer> {
                     "Instead of these clusters move a K8ssandra cluster from one Kubernetes cluster to another. This"
                             + " needs a Kubernetes API server: run k8s/api-server/install once.")
     boolean k8ssandra;
+
+    @Option(
+            names = "--bank",
+            description =
+                    "Instead of these clusters move a Cassandra cluster with mutual TLS, lightweight transactions, a view, an"
+                            + " index and stale replicas.")
+    boolean bank;
 
     @Option(
             names = "--clusters",
@@ -93,7 +101,7 @@ final class DemoCommand implements Callable<Integer> {
             throw new IllegalStateException("There is no readable file " + file + ": name one with --inventory");
         }
         DemoPlace place = DemoPlace.of(ConvoyHome.of(System.getenv()).made());
-        Set<String> moving = k8ssandra ? Set.of(DemoShop.CLUSTER.value()) : Set.copyOf(checked(clusters));
+        Set<String> moving = moving();
         DemoOrder order = new DemoOrder(rollback, together, keep, ByteSize.parse(data), file, moving);
         try (Narrator narrator = new Narrator(spec.commandLine().getOut())) {
             return new Demo(order, place, narrator).run();
@@ -101,7 +109,16 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private Path usualInventory() {
-        return Path.of("inventory", k8ssandra ? "demo-k8ssandra.yaml" : "demo.yaml");
+        return Path.of("inventory", k8ssandra ? "demo-k8ssandra.yaml" : bank ? "demo-bank.yaml" : "demo.yaml");
+    }
+
+    private Set<String> moving() {
+        if (k8ssandra && bank) {
+            throw new ParameterException(spec.commandLine(), "--k8ssandra and --bank are two demos: choose one");
+        }
+        return k8ssandra || bank
+                ? Set.of((bank ? DemoBank.CLUSTER : DemoShop.CLUSTER).value())
+                : Set.copyOf(checked(clusters));
     }
 
     private List<String> checked(List<String> named) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.DurationWords;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
+import io.convoy.cli.output.Narrator;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.software.LabHome;
 import java.io.IOException;
@@ -70,8 +71,12 @@ public final class Demo {
     }
 
     private List<DemoCluster> clusters(Lab lab) {
-        List<DemoCluster> all =
-                List.of(new DemoSource(lab), new DemoPayments(lab), new DemoClicks(lab), new DemoShop(lab, place));
+        List<DemoCluster> all = List.of(
+                new DemoSource(lab),
+                new DemoPayments(lab),
+                new DemoClicks(lab),
+                new DemoShop(lab, place),
+                new DemoBank(lab, place));
         return all.stream().filter(cluster -> order.moves(cluster.name())).toList();
     }
 

@@ -3,6 +3,7 @@ package io.convoy.cli.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
+import io.convoy.cli.output.Narrator;
 import io.convoy.cli.output.ProgressBoard;
 import io.convoy.cli.output.RunView;
 import java.time.Duration;

@@ -41,9 +41,8 @@ public record DemoPlace(Path directory) {
     }
 
     /** Forgets the server's data of an earlier demo; the lab clears its own. */
-    @SuppressWarnings("try")
-    public // the lock is held, not used
-    void forgetServer() {
+    @SuppressWarnings("try") // the lock is held, not used
+    public void forgetServer() {
         Path home = home().directory();
         delete(serverLog());
         if (!Files.exists(home)) {

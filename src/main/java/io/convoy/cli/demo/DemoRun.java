@@ -83,7 +83,9 @@ final class DemoRun {
             convoy.post("/runs/" + run + "/rollback", Map.of());
             return;
         }
-        if (step.path("phase").asText().equals("cutover")) {
+        if (step.path("id").asText().endsWith(back ? "-start-clients" : "-stop-clients")) {
+            users.close();
+        } else if (step.path("phase").asText().equals("cutover")) {
             moveClients(back);
         }
         if (step.path("kind").asText().equals("leave-clients") && !back) {

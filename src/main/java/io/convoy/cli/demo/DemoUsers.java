@@ -18,6 +18,7 @@ interface DemoUsers extends AutoCloseable {
     /** Stops them and has them read everything again. */
     Verdict verdict(boolean rolledBack);
 
+    /** Ends their connections. Those who use lightweight transactions are asked to before they cut over, or back. */
     @Override
     void close();
 

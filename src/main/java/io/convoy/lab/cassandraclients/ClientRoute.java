@@ -7,13 +7,16 @@ import io.convoy.lab.servers.CassandraKind;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a client of the lab reaches a cluster, as an application's configuration would say it.
  *
  * @param contactPoints addresses, on the standard port
+ * @param key empty where connections are not encrypted
  */
-public record ClientRoute(List<String> contactPoints, String localDatacenter, String user, String password) {
+public record ClientRoute(
+        List<String> contactPoints, String localDatacenter, String user, String password, Optional<LabKey> key) {
 
     /** A schema change waits until all nodes agree, which takes seconds. */
     static final Duration SCHEMA_LIMIT = Duration.ofMinutes(2);
@@ -25,13 +28,22 @@ public record ClientRoute(List<String> contactPoints, String localDatacenter, St
         contactPoints = List.copyOf(contactPoints);
     }
 
+    /** An unencrypted one. */
+    public ClientRoute(List<String> contactPoints, String localDatacenter, String user, String password) {
+        this(contactPoints, localDatacenter, user, password, Optional.empty());
+    }
+
+    public ClientRoute with(LabKey shown) {
+        return new ClientRoute(contactPoints, localDatacenter, user, password, Optional.of(shown));
+    }
+
     /** The same client through another datacenter. */
     public ClientRoute via(List<String> otherContactPoints, String otherDatacenter) {
-        return new ClientRoute(otherContactPoints, otherDatacenter, user, password);
+        return new ClientRoute(otherContactPoints, otherDatacenter, user, password, key);
     }
 
     public ClientRoute as(String otherUser, String otherPassword) {
-        return new ClientRoute(contactPoints, localDatacenter, otherUser, otherPassword);
+        return new ClientRoute(contactPoints, localDatacenter, otherUser, otherPassword, key);
     }
 
     CqlSession connect() {
@@ -57,6 +69,7 @@ public record ClientRoute(List<String> contactPoints, String localDatacenter, St
                         contactPoints.stream().map(ClientRoute::socket).toList())
                 .withLocalDatacenter(localDatacenter)
                 .withAuthCredentials(user, password)
+                .withSslContext(key.map(LabKey::context).orElse(null))
                 .withConfigLoader(settings)
                 .build();
     }

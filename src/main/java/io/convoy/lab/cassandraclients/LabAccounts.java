@@ -38,9 +38,13 @@ public final class LabAccounts {
 
     /** Makes both roles in a new cluster, and returns when every node of its only datacenter lets both in. */
     public static void create(LabCluster cluster, String datacenter) {
-        ClientRoute operator = operator(cluster.addresses(), datacenter);
-        ClientRoute application = application(cluster.addresses(), datacenter);
-        makeFirst(datacenter, cluster.addresses(), List.of(role(operator, true), role(application, false)));
+        create(operator(cluster.addresses(), datacenter));
+    }
+
+    /** The same, on the way that the operator will take. */
+    public static void create(ClientRoute operator) {
+        ClientRoute application = operator.as(APPLICATION, PASSWORD);
+        makeFirst(operator, List.of(role(operator, true), role(application, false)));
         awaitEveryNode(operator);
         awaitEveryNode(application);
     }
@@ -63,7 +67,7 @@ public final class LabAccounts {
 
     /** Makes one superuser in a new cluster of one datacenter, and returns when every node lets it in. */
     public static void createSuperuser(ClientRoute superuser) {
-        makeFirst(superuser.localDatacenter(), superuser.contactPoints(), List.of(role(superuser, true)));
+        makeFirst(superuser, List.of(role(superuser, true)));
         awaitEveryNode(superuser);
     }
 
@@ -76,10 +80,12 @@ public final class LabAccounts {
         awaitEveryNode(application);
     }
 
-    private static void makeFirst(String datacenter, List<String> addresses, List<String> roles) {
+    private static void makeFirst(ClientRoute route, List<String> roles) {
         makeFirst(
-                new ClientRoute(addresses, datacenter, DEFAULT_SUPERUSER, DEFAULT_SUPERUSER),
-                Map.of(datacenter, Math.min(3, addresses.size())),
+                route,
+                Map.of(
+                        route.localDatacenter(),
+                        Math.min(3, route.contactPoints().size())),
                 roles);
     }
 

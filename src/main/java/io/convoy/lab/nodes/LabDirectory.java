@@ -1,5 +1,6 @@
 package io.convoy.lab.nodes;
 
+import io.convoy.base.ClusterName;
 import io.convoy.lab.files.FileGuard;
 import io.convoy.lab.files.LoopbackAddresses;
 import io.convoy.lab.files.NodeDescription;
@@ -12,7 +13,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The files of one lab, {@code <root>/<cluster>/<node>}: whoever has this directory can manage the lab's nodes. */
@@ -43,10 +46,36 @@ public record LabDirectory(Path root) {
     private LabNode remember(NodeOrder order, NodeDirectory directory) {
         String address =
                 known(directory).map(LabNode::address).or(order::address).orElseGet(() -> freeAddress(order));
-        NodeDescription description = NodeDescription.of(order, address);
+        NodeDescription description = NodeDescription.of(completed(order), address);
         directory.create();
         StoredFile.replace(directory.description(), description);
         return new LabNode(description, directory);
+    }
+
+    /** What every node of a cluster has unless its order says otherwise, as a team's machine image would give it. */
+    record Image(Map<String, String> settings) {}
+
+    /** Gives these settings to each node of the cluster that is made from now on, by whichever process. */
+    public void configure(ClusterName cluster, Map<String, String> settings) {
+        StoredFile.replace(image(cluster), new Image(settings));
+    }
+
+    private Path image(ClusterName cluster) {
+        return root.resolve(cluster + ".image.json");
+    }
+
+    private NodeOrder completed(NodeOrder order) {
+        Map<String, String> settings = new TreeMap<>(order.settings());
+        StoredFile.read(image(order.cluster()), Image.class)
+                .ifPresent(image -> image.settings().forEach(settings::putIfAbsent));
+        return new NodeOrder(
+                order.cluster(),
+                order.node(),
+                order.placement(),
+                order.address(),
+                order.software(),
+                order.version(),
+                settings);
     }
 
     private String freeAddress(NodeOrder order) {

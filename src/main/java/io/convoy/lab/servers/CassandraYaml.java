@@ -57,6 +57,7 @@ final class CassandraYaml {
         keys.put("phi_convict_threshold", "12");
         keys.put("read_request_timeout", "15000ms");
         keys.put("range_request_timeout", "20000ms");
+        keys.put("cas_contention_timeout", "10000ms");
         keys.put("write_request_timeout", "10000ms");
         // So that a LOCAL_ONE read pinned to a coordinator reads that node's own copy; otherwise a gap stays hidden.
         keys.put("dynamic_snitch", "false");

@@ -1,4 +1,4 @@
-package io.convoy.cli.demo;
+package io.convoy.cli.output;
 
 import io.convoy.base.DurationWords;
 import java.io.PrintWriter;
@@ -32,11 +32,11 @@ public final class Narrator implements AutoCloseable {
     }
 
     /** For whoever draws or prints by himself; what he writes counts as a word. */
-    PrintWriter out() {
+    public PrintWriter out() {
         return out;
     }
 
-    void say(@Nullable String line) {
+    public void say(@Nullable String line) {
         synchronized (out) {
             out.println(line);
             out.flush();
@@ -44,14 +44,14 @@ public final class Narrator implements AutoCloseable {
     }
 
     /** Says what begins now, and says so again while it lasts. */
-    void begin(String what) {
+    public void begin(String what) {
         say(what + " …");
         long since = System.nanoTime();
         goesOn(() -> what + ", since " + DurationWords.of(Duration.ofNanos(System.nanoTime() - since)));
     }
 
     /** What to say from now on when nothing else is said. */
-    void goesOn(Supplier<String> what) {
+    public void goesOn(Supplier<String> what) {
         present = what;
     }
 

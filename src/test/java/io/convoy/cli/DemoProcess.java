@@ -1,0 +1,51 @@
+package io.convoy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The demo, as a stranger runs it: its exit code says whether anything was lost, and its last lines say what failed. */
+final class DemoProcess {
+
+    private static final long LONGEST_MINUTES = 30;
+
+    private DemoProcess() {}
+
+    /** What it has printed, once it has ended well. */
+    static String run(String... options) throws IOException, InterruptedException {
+        Process demo = start(options);
+        // It ends its servers itself, and its output with them.
+        CompletableFuture.delayedExecutor(LONGEST_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
+        List<String> told = new ArrayList<>();
+        try (BufferedReader output = demo.inputReader()) {
+            output.lines().peek(System.out::println).forEach(told::add);
+        }
+
+        assertThat(demo.waitFor()).as(String.join("\n", told)).isZero();
+        return String.join("\n", told);
+    }
+
+    private static Process start(String... options) throws IOException {
+        ProcessBuilder demo = new ProcessBuilder(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                System.getProperty("convoy.jar"),
+                "demo",
+                "--data",
+                "20MiB");
+        demo.command().addAll(List.of(options));
+        demo.environment()
+                .put(
+                        "CONVOY_HOME",
+                        Path.of("target", "demo-migration").toAbsolutePath().toString());
+        return demo.redirectErrorStream(true).start();
+    }
+}
