@@ -115,6 +115,7 @@ final class Rooms {
             ui.session
             ui.live                   page
             ui.today                  page
+            ui.palette                page
             ui.fleet                  page
             ui.clusters               page
             ui.chart

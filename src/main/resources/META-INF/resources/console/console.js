@@ -69,6 +69,51 @@
     }
   });
 
+  // An address that names a button opens its explanation.
+  const reveal = () => {
+    const act = document.getElementById(location.hash.slice(1));
+    if (!act?.matches('details.act')) return;
+    act.open = true;
+    act.querySelector('summary').focus();
+  };
+  addEventListener('hashchange', reveal);
+  addEventListener('load', reveal);
+
+  // The palette shows the list of /ui/find while one types. Answers may overtake each other; only the last question counts.
+  const palette = document.getElementById('palette');
+  const typed = palette?.querySelector('input');
+  const find = async () => {
+    const text = typed.value;
+    const page = await fetch(`/ui/find?q=${encodeURIComponent(text)}`).then(answer => answer.text(), () => '');
+    const found = new DOMParser().parseFromString(page, 'text/html').querySelectorAll('main .found li');
+    if (text === typed.value) palette.querySelector('ul').replaceChildren(...found);
+  };
+  typed?.addEventListener('input', find);
+  palette?.addEventListener('submit', event => {
+    event.preventDefault();
+    event.stopPropagation();
+    find().then(() => palette.querySelector('a')?.click());
+  });
+  palette?.addEventListener('click', event => { if (event.target.closest('a')) palette.close(); });
+  document.addEventListener('keydown', event => {
+    const move = {ArrowDown: 1, ArrowUp: -1}[event.key];
+    if (event.key === 'k' && (event.ctrlKey || event.metaKey) && palette) {
+      event.preventDefault();
+      palette.showModal();
+      typed.select();
+      find();
+    } else if (move && palette?.open) {
+      event.preventDefault();
+      const stops = [typed, ...palette.querySelectorAll('a')];
+      stops.at((stops.indexOf(document.activeElement) + move) % stops.length).focus();
+    }
+  });
+
+  // Paper cannot unfold anything.
+  addEventListener('beforeprint', () => {
+    for (const folded of document.querySelectorAll('main details:not(.act, .comments details)')) folded.open = true;
+  });
+
   // Filters apply at once, and leave what is not set out of the address.
   document.addEventListener('change', event => {
     if (event.target.matches('.filters select')) event.target.form.requestSubmit();

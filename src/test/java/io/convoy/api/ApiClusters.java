@@ -19,7 +19,7 @@ public final class ApiClusters {
         return new ClusterName(name);
     }
 
-    static String yaml(String name) {
+    public static String yaml(String name) {
         return """
                 apiVersion: convoy/v1
                 kind: Inventory

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every operation of the API is sent nonsense by every role. Whatever is sent, the answer comes soon, is no failure of Convoy, and
+ * Every operation of the API, and every page and form of the console, is sent nonsense by every role. Whatever is sent, the answer comes soon, is no failure of Convoy, and
  * tells nothing of its insides.
  *
  * <p>{@code -Dconvoy.attacks=50} sends more, {@code -Dconvoy.seed=…} others; {@code -Dconvoy.attack=SEED} repeats the one that a failure
@@ -83,15 +84,38 @@ class AttackTest {
 
     @Test
     void whateverIsSentTheAnswerComesSoonAndTellsNothingOfConvoysInsides() throws IOException {
-        HostileCalls calls = new HostileCalls(
+        attack(
+                calls().targets(),
+                role -> role.isEmpty()
+                        ? "X-Convoy-Actor: eve"
+                        : "Authorization: Bearer " + TokensForTests.token("eve", role));
+    }
+
+    @Test
+    void theSameHoldsForEveryPageAndFormOfTheConsole() throws IOException {
+        // Signing out would leave the other forms without the role.
+        List<Target> pages = ConsoleOperations.all().stream()
+                .filter(page -> !page.path().equals("/ui/sign-out"))
+                .toList();
+
+        attack(
+                pages,
+                role -> role.isEmpty()
+                        ? "Sec-Fetch-Site: same-origin"
+                        : TokensForTests.signedIn(TokensForTests.token("eve", role)));
+    }
+
+    private HostileCalls calls() throws IOException {
+        return new HostileCalls(
                 new ObjectMapper().readTree(get("/q/openapi?format=json").asByteArray()), right(), documents());
-        List<Target> targets = calls.targets();
+    }
+
+    private void attack(List<Target> targets, UnaryOperator<String> headersOfRole) throws IOException {
+        HostileCalls calls = calls();
         List<String> found = new ArrayList<>();
 
         for (String role : roles()) {
-            String authorization = role.isEmpty()
-                    ? "X-Convoy-Actor: eve"
-                    : "Authorization: Bearer " + TokensForTests.token("eve", role);
+            String authorization = headersOfRole.apply(role);
             for (Target target : targets) {
                 for (int number = 0; number < EACH; number++) {
                     long seed = Objects.hash(SEED, role, target.toString(), number);
@@ -121,6 +145,9 @@ class AttackTest {
     private static Optional<String> complaint(Reply reply) {
         if (reply.status() == 0 || reply.status() >= 500 || reply.took().compareTo(LONGEST) > 0) {
             return Optional.of(reply.status() + " after " + reply.took() + "\n" + shortened(reply.text()));
+        }
+        if (reply.text().contains("<!DOCTYPE html>") && reply.text().contains("<script>alert")) {
+            return Optional.of("a script of the caller's is in the page\n" + shortened(reply.text()));
         }
         return INSIDES.matcher(reply.text())
                 .results()

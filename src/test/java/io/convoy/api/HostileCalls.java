@@ -77,12 +77,14 @@ final class HostileCalls {
         byte[] bytes(Target target, String authorization) {
             String path = target.path();
             List<String> query = new ArrayList<>();
+            List<String> form = new ArrayList<>();
             List<String> headers = new ArrayList<>(List.of("Host: 127.0.0.1", "Connection: close", authorization));
             for (JsonNode parameter : target.operation().path("parameters")) {
                 String name = parameter.path("name").asText();
                 switch (parameter.path("in").asText()) {
                     case "path" -> path = path.replace("{" + name + "}", encoded(value(name)));
                     case "header" -> headers.add(name + ": " + line(value(name)));
+                    case "form" -> form.add(name + "=" + encoded(value(name)));
                     default -> query.add(name + "=" + encoded(value(name)));
                 }
             }
@@ -91,6 +93,12 @@ final class HostileCalls {
                 query.add(encoded(texts.next()) + "=1");
             }
             headers.addAll(oddHeaders());
+            if (!form.isEmpty()) {
+                form.removeIf(one -> random.nextInt(10) == 0);
+                byte[] body = String.join("&", form).getBytes(StandardCharsets.UTF_8);
+                headers.addAll(List.of("Content-Type: " + ConsoleOperations.FORM, "Content-Length: " + body.length));
+                return joined(target.verb() + " " + path, headers, body);
+            }
             return bytes(target, path + (query.isEmpty() ? "" : "?" + String.join("&", query)), headers);
         }
 

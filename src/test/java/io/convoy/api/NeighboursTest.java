@@ -72,7 +72,9 @@ class NeighboursTest {
         for (ClusterName cluster : List.of(own.get(0), own.get(2))) {
             for (Operation operation : Operation.all()) {
                 if (operation.verb().equals("GET")) {
-                    String answer = RawHttp.send(request(operation, cluster, authorization), SOON)
+                    String answer = RawHttp.send(
+                                    request("GET", operation.path(), operation.produces(), cluster, authorization),
+                                    SOON)
                             .text();
                     assertThat(answer)
                             .as("%s", operation)
@@ -88,17 +90,44 @@ class NeighboursTest {
         }
     }
 
-    private static byte[] request(Operation operation, ClusterName cluster, String authorization) {
+    @Test
+    void noPageTellsOfThemAndNoFormReachesThem() throws Exception {
+        String session = TokensForTests.signedIn(token("eve", "administrator@wave:ours"));
+        for (HostileCalls.Target page : ConsoleOperations.all()) {
+            if (page.verb().equals("GET")) {
+                for (ClusterName cluster : List.of(own.get(0), own.get(2))) {
+                    assertThat(RawHttp.send(request("GET", page.path(), "*/*", cluster, session), SOON)
+                                    .text())
+                            .as("%s", page)
+                            .startsWith("HTTP/1.1")
+                            .doesNotContain(
+                                    "outage",
+                                    "theirs",
+                                    foreign.get(0).value(),
+                                    foreign.get(1).value(),
+                                    "3 used");
+                }
+            }
+            if (page.path().matches("/ui/(clusters|runs)/\\{.*")) {
+                assertThat(RawHttp.send(request(page.verb(), page.path(), "*/*", foreign.get(0), session), SOON)
+                                .status())
+                        .as("%s", page)
+                        .isEqualTo(404);
+            }
+        }
+    }
+
+    private static byte[] request(
+            String verb, String template, String accept, ClusterName cluster, String authorization) {
         String run = get("/api/v1/runs?cluster=" + cluster).path("items[0].id");
-        String path = operation
-                .path()
+        String path = template.replace("{form}", "html")
                 .replace("/runs/{id}", "/runs/" + run)
                 .replace("/waves/{name}", "/waves/ours")
                 .replace("{name}", cluster.value())
                 .replace("{revision}", "latest")
                 .replaceAll("\\{[a-z]+}", "1");
-        return ("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\nAccept: " + operation.produces()
-                        + "\r\n" + authorization + "\r\n\r\n")
+        return (verb + " " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\nAccept: " + accept + "\r\n"
+                        + authorization + "\r\n\r\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 

@@ -26,4 +26,21 @@ public final class TokensForTests {
     static RequestSpecification with(String token) {
         return given().header("Authorization", "Bearer " + token);
     }
+
+    /** The headers with which a browser asks for the console's pages once somebody has signed in with this token. */
+    static String signedIn(String token) {
+        return "Sec-Fetch-Site: same-origin\r\nCookie: convoy-session=" + session(token);
+    }
+
+    static String session(String token) {
+        return given().redirects()
+                .follow(false)
+                .header("Sec-Fetch-Site", "same-origin")
+                .formParam("token", token)
+                .post("/sign-in")
+                .then()
+                .statusCode(303)
+                .extract()
+                .cookie("convoy-session");
+    }
 }

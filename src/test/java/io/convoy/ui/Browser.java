@@ -1,5 +1,6 @@
 package io.convoy.ui;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -101,7 +102,7 @@ final class Browser implements AutoCloseable {
         return Optional.empty();
     }
 
-    private JsonNode call(String method, Map<String, ?> parameters) {
+    JsonNode call(String method, Map<String, ?> parameters) {
         int id = calls.incrementAndGet();
         CompletableFuture<JsonNode> answer = new CompletableFuture<>();
         open.put(id, answer);
@@ -121,6 +122,14 @@ final class Browser implements AutoCloseable {
                 .equals("complete " + address));
     }
 
+    /** Until the page has these words, whichever page that is by then. */
+    void awaitText(String words) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        evaluate("document.readyState == 'complete' ? document.body.innerText : ''")
+                                .asText())
+                .contains(words));
+    }
+
     /** What a script of the page answers, a promise's end included. */
     JsonNode evaluate(String script) {
         return call("Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
@@ -128,7 +137,14 @@ final class Browser implements AutoCloseable {
                 .path("value");
     }
 
-    void see(int width, int height, boolean dark) {
+    /** What the reader's system asks pages for. */
+    enum Colours {
+        LIGHT,
+        DARK,
+        FORCED
+    }
+
+    void see(int width, int height, Colours colours) {
         call(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
@@ -137,7 +153,12 @@ final class Browser implements AutoCloseable {
                 Map.of(
                         "features",
                         List.of(
-                                Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"),
+                                Map.of(
+                                        "name",
+                                        "prefers-color-scheme",
+                                        "value",
+                                        colours == Colours.DARK ? "dark" : "light"),
+                                Map.of("name", "forced-colors", "value", colours == Colours.FORCED ? "active" : "none"),
                                 // Else colours are measured while they change from one scheme to the other.
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }

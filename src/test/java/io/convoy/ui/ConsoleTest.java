@@ -5,6 +5,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
@@ -30,6 +31,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every page of the console as any browser gets it, without its scripts. */
 @QuarkusTest
@@ -126,6 +129,17 @@ class ConsoleTest {
         given().cookie("convoy-session", session).get("/ui").then().body(not(containsString("ann/")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/ui?q=%", "/ui/<b>", "/ui?a|b", "/ui/\\evil.example"})
+    void whatIsNoAddressLeadsHomeAfterSigningIn(String next) {
+        form().formParam("token", TokensForTests.token("ann", "viewer"))
+                .formParam("next", next)
+                .post("/sign-in")
+                .then()
+                .statusCode(303)
+                .header("Location", endsWith("/ui"));
+    }
+
     @Test
     void theFleetIsFilteredSortedCountedAndDownloaded() {
         ClusterName cluster = ApiClusters.imported();
@@ -177,6 +191,68 @@ class ConsoleTest {
         form().formParam("reason", "it does").post(page + "/rollback").then().statusCode(303);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> "ROLLED_BACK".equals(get("/api/v1/runs/" + run).path("state")));
+        get(page + "/replay?event=999").then().statusCode(200).body(containsString("Replay of " + cluster));
+    }
+
+    @Test
+    void aClusterTellsWhatImportsHaveChanged() {
+        ClusterName cluster = ApiClusters.imported();
+
+        given().body(ApiClusters.yaml(cluster.value()).replace("gold", "bronze"))
+                .post("/api/v1/inventory/imports")
+                .then()
+                .statusCode(200);
+
+        get("/api/v1/clusters/" + cluster + "/history")
+                .then()
+                .body("items.facts", equalTo(List.of(List.of("tier: gold → bronze"))));
+        get("/ui/clusters/" + cluster).then().body(containsString("tier: gold → bronze"));
+        get("/ui/clusters?tier=bronze&q=" + cluster).then().body(containsString("id=\"cluster-" + cluster));
+    }
+
+    @Test
+    void theProgramsNumbersAreTriedInAFormBeforeAnythingIsSaved() {
+        ProgramCalls.put("limits: {clusters: 2}\nwaves: [{name: pilot, soak: P1D, clusters: [" + ApiClusters.imported()
+                        + "]}]")
+                .then()
+                .statusCode(200);
+        get("/ui/program/change").then().body(containsString("waves › pilot › soak"));
+
+        form().formParam("limits.clusters", "7")
+                .formParam("waves.0.soak", "")
+                .post("/ui/program/change/fields")
+                .then()
+                .statusCode(200)
+                .body(containsString("What it would do"))
+                .body(containsString("clusters: 7"));
+
+        get("/api/v1/program").then().body("limits.clusters", equalTo(2));
+    }
+
+    @Test
+    void theWholeProgramIsHeldAndReleased() {
+        ProgramCalls.put("waves: [{name: pilot, clusters: [" + ApiClusters.imported() + "]}]")
+                .then()
+                .statusCode(200);
+
+        form().formParam("reason", "an outage")
+                .post("/ui/holds/hold/program")
+                .then()
+                .statusCode(303);
+        String held = get("/ui/program").asString();
+        form().post("/ui/holds/release/program").then().statusCode(303);
+
+        assertThat(held).contains("an outage", "Release program");
+        get("/api/v1/holds").then().body(not(containsString("an outage")));
+    }
+
+    @Test
+    void aDiscoverySaysWhatIsWrongWithItsAddress() {
+        form().formParam("address", "mysql://127.0.0.1:1")
+                .post("/ui/settings/discovery")
+                .then()
+                .statusCode(422)
+                .body(containsString("cassandra://"));
     }
 
     @Test

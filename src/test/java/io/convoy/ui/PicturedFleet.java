@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Twenty clusters that do not exist, some of which move; for pages that have something to show. */
-final class PicturedFleet implements AutoCloseable {
+final class PicturedFleet {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final List<String> NAMES = List.of(
@@ -78,6 +78,11 @@ final class PicturedFleet implements AutoCloseable {
         pages.put("run", "/ui/runs/" + run("payments"));
         pages.put("paused", "/ui/runs/" + run("clicks"));
         pages.put("program", "/ui/program");
+        pages.put("wave", "/ui/waves/shops");
+        pages.put("costs", "/ui/program/change/costs");
+        pages.put("replay", "/ui/runs/" + run("orders") + "/replay?event=5");
+        pages.put("clients", "/ui/clusters/payments/clients");
+        pages.put("find", "/ui/find?q=pay");
         pages.put("change", "/ui/program/change");
         pages.put("calendar", "/ui/calendar");
         pages.put("plans", "/ui/plans");
@@ -102,7 +107,9 @@ final class PicturedFleet implements AutoCloseable {
                         owner: {team: %s}
                         labels: {pretend: %s}
                         datacenters: [{name: old, provider: aws, region: %s, racks: [{name: a, nodes: 3}, {name: b, nodes: 3}]}]
-                        target: {strategy: pretend}
+                        target:
+                          strategy: pretend
+                          datacenters: [{name: new, replaces: old, provider: gcp, region: us-east4, racks: [{name: a, nodes: 6}]}]
                     """.formatted(
                             NAMES.get(i),
                             kafka ? "kafka" : "cassandra",
@@ -110,7 +117,7 @@ final class PicturedFleet implements AutoCloseable {
                             i % 4 == 0 ? "gold" : "standard",
                             120 + 731 * i % 4000,
                             TEAMS.get(i % TEAMS.size()),
-                            i == 0 ? "PT2S" : "PT4M",
+                            i == 0 ? "PT2S" : "PT" + (3 + i % 5) + "H",
                             REGIONS.get(i % REGIONS.size())));
         }
         return text.toString();
@@ -140,13 +147,5 @@ final class PicturedFleet implements AutoCloseable {
     private static void untilIn(String cluster, String... states) {
         await().atMost(PATIENCE).until(() -> List.of(states)
                 .contains(get("/api/v1/runs/" + run(cluster)).<String>path("state")));
-    }
-
-    /** Until none moves any more, some perhaps because they have moved: the program cannot be taken away before. */
-    @Override
-    public void close() {
-        List<String> moving = List.of("payments", "clicks", "sessions");
-        moving.forEach(cluster -> ask(cluster, "rollback", "the pictures are taken"));
-        moving.forEach(cluster -> untilIn(cluster, "ROLLED_BACK", "SUCCEEDED"));
     }
 }

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Lets a cluster that does not exist move for a minute, by the API alone. */
-public final class PretendedRun {
+final class PretendedRun {
 
     private PretendedRun() {}
 
     /** The id of its run. */
-    public static String started(String cluster) {
+    static String started(String cluster) {
         given().body("""
                         apiVersion: convoy/v1
                         kind: Inventory

@@ -17,6 +17,11 @@ public class FleetList {
     private final Runs runs;
     private final CallerRights rights;
 
+    private volatile Read read = new Read(-1, List.of());
+
+    /** The clusters of one version of the inventory: ten thousand documents are not fetched for each page. */
+    private record Read(long version, List<Cluster> clusters) {}
+
     FleetList(InventoryStore inventory, Programs programs, Runs runs, CallerRights rights) {
         this.inventory = inventory;
         this.programs = programs;
@@ -29,13 +34,24 @@ public class FleetList {
         var facts = filter.facts();
         var order = filter.order().comparator();
         ClusterProgress progress = progress();
-        return inventory.matching(filter.query()).stream()
+        return clusters().stream()
+                .filter(filter.query())
                 .filter(filter.selection())
                 .filter(cluster -> rights.see(cluster.name()))
                 .map(cluster -> ClusterSummary.of(cluster, progress))
                 .filter(facts)
                 .sorted(order)
                 .toList();
+    }
+
+    private List<Cluster> clusters() {
+        long version = inventory.version();
+        Read known = read;
+        if (known.version() != version) {
+            known = new Read(version, inventory.all());
+            read = known;
+        }
+        return known.clusters();
     }
 
     public ClusterSummary summary(Cluster cluster) {

@@ -1,12 +1,9 @@
 package io.convoy.api.inventory;
 
-import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
 import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.binding.Sources;
-import io.convoy.inventory.discovery.ImportedLogins;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.store.InventoryImports;
 import jakarta.ws.rs.BeanParam;
@@ -32,13 +29,11 @@ class ImportResource {
     private static final String YAML = "application/yaml;qs=0.5";
 
     private final InventoryImports imports;
-    private final ImportedLogins logins;
-    private final CallerIdentity caller;
+    private final ImportOrders orders;
 
-    ImportResource(InventoryImports imports, ImportedLogins logins, CallerIdentity caller) {
+    ImportResource(InventoryImports imports, ImportOrders orders) {
         this.imports = imports;
-        this.logins = logins;
-        this.caller = caller;
+        this.orders = orders;
     }
 
     @POST
@@ -103,13 +98,10 @@ class ImportResource {
     }
 
     private ImportBody run(Sources sources, ImportOptions options) {
-        if (!caller.grants().allow(Permission.INVENTORY_DISCOVER, Place.FLEET)) {
-            logins.check(imports.read(sources, options.fleetName()));
-        }
         return ImportBody.of(
                 options.isDryRun()
-                        ? imports.preview(sources, options.fleetName(), options.removal())
-                        : imports.run(caller.actor(), sources, options.fleetName(), options.removal()));
+                        ? orders.preview(sources, options.fleetName(), options.removal())
+                        : orders.run(sources, options.fleetName(), options.removal()));
     }
 
     private String converted(Sources sources, ImportOptions options) {

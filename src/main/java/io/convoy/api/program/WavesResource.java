@@ -1,18 +1,12 @@
 package io.convoy.api.program;
 
-import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
-import io.convoy.api.identity.FourEyes;
-import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.decide.Phase;
 import io.convoy.wave.admission.WaveReports;
-import io.convoy.wave.admission.WaveReports.ClusterReport;
 import io.convoy.wave.admission.WaveReports.WaveReport;
-import io.convoy.wave.admission.Waves;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -26,18 +20,14 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class WavesResource {
 
-    private final Waves waves;
+    private final WaveOrders waves;
     private final WaveReports reports;
     private final CallerRights rights;
-    private final CallerIdentity caller;
-    private final FourEyes fourEyes;
 
-    WavesResource(Waves waves, WaveReports reports, CallerRights rights, CallerIdentity caller, FourEyes fourEyes) {
+    WavesResource(WaveOrders waves, WaveReports reports, CallerRights rights) {
         this.waves = waves;
         this.reports = reports;
         this.rights = rights;
-        this.caller = caller;
-        this.fourEyes = fourEyes;
     }
 
     /** Every wave with its clusters, and why those that have not started have not. */
@@ -75,16 +65,8 @@ class WavesResource {
     @Path("/{name}/start")
     @Operation(summary = "Start a wave")
     public WaveReport start(@PathParam("name") String name) {
-        fourEyes.beforeStart(() -> clustersToStart(name));
-        waves.start(name, caller.actor());
+        waves.start(name);
         return wave(name);
-    }
-
-    private List<ClusterName> clustersToStart(String name) {
-        return wave(name).clusters().stream()
-                .filter(report -> report.progress() == Phase.NOT_STARTED)
-                .map(ClusterReport::cluster)
-                .toList();
     }
 
     /** Starts nothing more, and stops what runs at its next safe points. */
@@ -93,7 +75,7 @@ class WavesResource {
     @Path("/{name}/pause")
     @Operation(summary = "Pause a wave: nothing more starts, and active runs stop at their next safe point")
     public WaveReport pause(@PathParam("name") String name) {
-        waves.pause(name, caller.actor());
+        waves.pause(name);
         return wave(name);
     }
 
@@ -102,8 +84,7 @@ class WavesResource {
     @Path("/{name}/resume")
     @Operation(summary = "Resume a paused wave and its paused runs")
     public WaveReport resume(@PathParam("name") String name) {
-        fourEyes.beforeStart(() -> clustersToStart(name));
-        waves.resume(name, caller.actor());
+        waves.resume(name);
         return wave(name);
     }
 
@@ -112,7 +93,7 @@ class WavesResource {
     @Path("/{name}/abort")
     @Operation(summary = "Abort a wave: nothing more starts, and active runs stop at their next safe point")
     public WaveReport abort(@PathParam("name") String name) {
-        waves.abort(name, caller.actor());
+        waves.abort(name);
         return wave(name);
     }
 }

@@ -10,7 +10,6 @@ import io.convoy.inventory.discovery.CredentialsRoute;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import jakarta.inject.Singleton;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,12 +33,9 @@ class PausedReaper implements Lender {
     }
 
     private Reaper connect(Access.Reaper named) {
-        String host = URI.create(named.url()).getHost();
-        CredentialsRoute.configured()
-                .objection(host == null ? named.url() : host)
-                .ifPresent(objection -> {
-                    throw new UnreachableException(objection);
-                });
+        CredentialsRoute.configured().objection(named.host()).ifPresent(objection -> {
+            throw new UnreachableException(objection);
+        });
         return new Reaper(new ReaperCalls(named.url(), named.credentials().map(reference -> links.logins()
                 .credentials()
                 .login(reference))));

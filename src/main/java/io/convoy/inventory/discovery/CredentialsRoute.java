@@ -52,17 +52,34 @@ public record CredentialsRoute(List<AddressRange> ranges) {
 
     /** Why credentials are not sent to an address that the same caller has named. */
     Optional<String> objection(Endpoint address, SecretReference credentials, List<Cluster> known) {
-        if (!isWithin(ranges.isEmpty() ? PRIVATE : ranges, address.host())) {
-            return Optional.of("Credentials are not sent to " + address.host() + REMEDY);
-        }
         List<Cluster> owners = known.stream()
                 .filter(cluster ->
                         cluster.access().stream().flatMap(Access::logins).anyMatch(credentials::equals))
                 .toList();
-        return !ranges.isEmpty() || owners.isEmpty() || owners.stream().anyMatch(owner -> isOf(owner, address.host()))
-                ? Optional.empty()
-                : Optional.of(
-                        "These credentials belong to other clusters and are not sent to " + address.host() + REMEDY);
+        return owners.isEmpty() || owners.stream().anyMatch(owner -> isOf(owner, address.host()))
+                ? objectionToNew(address.host())
+                : objectionToBound(address.host());
+    }
+
+    /** Why credentials that no cluster has yet are not sent to a host. */
+    Optional<String> objectionToNew(String host) {
+        return new CredentialsRoute(ranges.isEmpty() ? PRIVATE : ranges).objection(host);
+    }
+
+    /** Why those of known clusters are not sent to one more host. */
+    Optional<String> objectionToBound(String host) {
+        return ranges.isEmpty()
+                ? Optional.of("These credentials belong to other addresses and are not sent to " + host + REMEDY)
+                : objection(host);
+    }
+
+    /** Whether the host leads to a cloud's metadata service, or its like. */
+    static boolean isOfCloud(String host) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host)).anyMatch(AddressRange::isPrivileged);
+        } catch (UnknownHostException e) {
+            return false;
+        }
     }
 
     private static boolean isOf(Cluster cluster, String host) {

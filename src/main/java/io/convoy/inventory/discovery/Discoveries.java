@@ -67,6 +67,12 @@ public class Discoveries {
                         "/address", "The address begins with one of " + schemes() + ", or is kubernetes"));
         String place = address.substring(scheme.length() + SEPARATOR.length());
         Endpoint endpoint = valid("/address", () -> Endpoint.parse(place));
+        if (CredentialsRoute.isOfCloud(endpoint.host())) {
+            throw Refusal.invalidAt(
+                    "/address",
+                    "Convoy does not connect to " + endpoint.host()
+                            + ": clouds keep a machine's own credentials there");
+        }
         Access access = AccessReader.read(endpoint, Kind.parse(scheme), way);
         access.logins()
                 .flatMap(named -> CredentialsRoute.configured().objection(endpoint, named, inventory.all()).stream())

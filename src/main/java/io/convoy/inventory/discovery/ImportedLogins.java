@@ -1,23 +1,17 @@
 package io.convoy.inventory.discovery;
 
-import static java.util.stream.Collectors.toMap;
-
 import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.base.SecretReference;
-import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.Target;
 import io.convoy.inventory.store.InventoryStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Keeps people who may import, and are no administrators, from having a login sent to an address of their own: Convoy logs in wherever
@@ -32,25 +26,30 @@ public class ImportedLogins {
         this.inventory = inventory;
     }
 
-    /** A login, and where it would go. */
-    private record Way(SecretReference login, Endpoint address) {}
-
-    /** Refuses a file that has a new way for a login, unless it leads where logins of that kind may go. */
-    public void check(Fleet imported) {
-        List<Cluster> known = inventory.all();
-        check(imported, known, CredentialsRoute.configured()).ifPresent(refusal -> {
-            throw refusal;
-        });
+    /**
+     * Refuses a file that has a new way for a login, unless it leads where logins of that kind may go.
+     *
+     * @param approved whether a plan of a cluster was ever approved: Convoy then logs in there as its own superuser, too
+     */
+    public void check(Fleet imported, Predicate<ClusterName> approved) {
+        check(imported, inventory.all(), CredentialsRoute.configured(), approved)
+                .ifPresent(refusal -> {
+                    throw refusal;
+                });
     }
 
-    static Optional<Refusal> check(Fleet imported, List<Cluster> known, CredentialsRoute route) {
-        Map<ClusterName, List<Way>> agreed = known.stream()
-                .collect(toMap(Cluster::name, cluster -> ways(cluster).toList()));
+    static Optional<Refusal> check(
+            Fleet imported, List<Cluster> known, CredentialsRoute route, Predicate<ClusterName> approved) {
+        Set<LoginWay> agreed = known.stream().flatMap(LoginWay::of).collect(Collectors.toSet());
+        Set<String> used = agreed.stream().map(LoginWay::login).collect(Collectors.toSet());
         return imported.clusters().stream()
-                .flatMap(cluster -> ways(cluster)
-                        .filter(way ->
-                                !agreed.getOrDefault(cluster.name(), List.of()).contains(way))
-                        .flatMap(way -> route.objection(way.address(), way.login(), known).stream())
+                .flatMap(cluster -> LoginWay.of(cluster)
+                        .filter(way -> !agreed.contains(way))
+                        .filter(way -> !way.isOfSuperuser() || approved.test(cluster.name()))
+                        .flatMap(way -> (way.isNamed() && !used.contains(way.login())
+                                        ? route.objectionToNew(way.host())
+                                        : route.objectionToBound(way.host()))
+                                .stream())
                         .map(objection -> refusal(cluster, objection)))
                 .findFirst();
     }
@@ -58,19 +57,5 @@ public class ImportedLogins {
     private static Refusal refusal(Cluster cluster, String objection) {
         String message = "Cluster '" + cluster.name() + "': " + objection + ", or imports this file";
         return Refusal.invalid(message + "; nothing was stored", List.of(Problem.at("", message)));
-    }
-
-    private static Stream<Way> ways(Cluster cluster) {
-        Stream<Access> accesses =
-                Stream.concat(cluster.access().stream(), cluster.target().flatMap(Target::access).stream());
-        Optional<KafkaMetadata> metadata = cluster.match(cassandra -> Optional.empty(), kafka -> kafka.metadata());
-        return Stream.concat(
-                accesses.flatMap(access -> access.logins().flatMap(login -> ways(login, access.contactPoints()))),
-                metadata.stream()
-                        .flatMap(kept -> kept.credentials().stream().flatMap(login -> ways(login, kept.servers()))));
-    }
-
-    private static Stream<Way> ways(SecretReference login, List<Endpoint> addresses) {
-        return addresses.stream().map(address -> new Way(login, address));
     }
 }

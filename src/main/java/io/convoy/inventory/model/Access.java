@@ -85,6 +85,10 @@ public record Access(
                         "Reaper's address is a URL such as http://reaper.example.com:8080, without user or password");
             }
         }
+
+        public String host() {
+            return url.replaceFirst("https?://", "").replaceFirst("(:\\d*)?(/.*)?$", "");
+        }
     }
 
     /**

@@ -35,12 +35,19 @@ public class InventoryImports {
 
     private final InventoryReader reader;
     private final FleetStore rows;
+    private final ClusterHistory history;
     private final AuditLog audit;
     private final Instance<ClusterUse> uses;
 
-    InventoryImports(InventoryConfig config, FleetStore rows, AuditLog audit, @Any Instance<ClusterUse> uses) {
+    InventoryImports(
+            InventoryConfig config,
+            FleetStore rows,
+            ClusterHistory history,
+            AuditLog audit,
+            @Any Instance<ClusterUse> uses) {
         this.reader = new InventoryReader(new ByteSize(config.maxFileSize().asLongValue()));
         this.rows = rows;
+        this.history = history;
         this.audit = audit;
         this.uses = uses;
     }
@@ -77,6 +84,7 @@ public class InventoryImports {
         if (!result.changesNothing()) {
             rows.remove(result.removed());
             rows.write(update);
+            result.changed().forEach(changed -> history.note(changed, actor));
             audit.record(actor, "inventory.imported", "fleet:" + result.fleet(), details(result, sources));
         }
         return result;

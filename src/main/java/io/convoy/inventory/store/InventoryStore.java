@@ -113,12 +113,6 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
                 .getSingleResult();
     }
 
-    /** The clusters that the query admits, in the order of their names. */
-    @Transactional
-    public List<Cluster> matching(ClusterQuery query) {
-        return all().stream().filter(query).toList();
-    }
-
     /** The digest of every cluster's document, in the order of the names. */
     @Transactional
     public Map<ClusterName, Digest> digests() {

@@ -10,18 +10,21 @@ import io.convoy.plan.model.Overview;
 import io.convoy.plan.model.StepDraft;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Plans moves of clusters that do not exist, for demonstrations and rehearsals of a program: each step takes its time and does
- * nothing. How long all of them take is said by the label {@value #LABEL}, for example {@code PT30S}.
+ * nothing. How long all of them take is said by the label {@value #LABEL}, for example {@code PT30S}. With the label {@value #GATE} a
+ * person is asked its question before the data is copied.
  */
 @Singleton
 final class PretendedMove implements Planner {
 
     static final String LABEL = "pretend";
+    static final String GATE = "pretend-gate";
 
     private static final Duration USUAL = Duration.ofSeconds(30);
 
@@ -34,11 +37,12 @@ final class PretendedMove implements Planner {
     public ChangePlan plan(String fleet, Cluster cluster) {
         Optional<Duration> length = length(cluster);
         Duration all = length.orElse(USUAL);
-        List<StepDraft> drafts = List.of(
+        List<StepDraft> drafts = new ArrayList<>(List.of(
                 step("provision", "creating the new nodes", all, 20),
                 step("rebuild", "copying the data", all, 50),
                 step("verification", "comparing both sides", all, 20),
-                step("retirement", "retiring the old nodes", all, 10));
+                step("retirement", "retiring the old nodes", all, 10)));
+        Optional.ofNullable(cluster.labels().get(GATE)).ifPresent(question -> drafts.add(1, gate(question)));
         ChangePlan plan = new ChangePlan(
                 fleet,
                 cluster.name(),
@@ -59,6 +63,13 @@ final class PretendedMove implements Planner {
         Duration part = all.multipliedBy(percent).dividedBy(100);
         return StepDraft.of(phase, phase, "Pretend: " + work, new GeneralStep.Pretend(work, part), part)
                 .undoneBy(new GeneralStep.Pretend("undoing " + work, part.dividedBy(2)), "Takes half as long");
+    }
+
+    private static StepDraft gate(String question) {
+        return StepDraft.of("provision", "gate", question, new GeneralStep.Gate(question), USUAL)
+                .within(Duration.ofDays(1))
+                .because("People rehearse their part, too.")
+                .notUndone("This step changes nothing.");
     }
 
     /** The usual where the label is absent; empty where it cannot be read. */

@@ -102,16 +102,26 @@ public final class GanttChart {
     }
 
     private void grid(int height) {
-        double free = 0;
-        for (TimeAxis.Mark mark : axis.marks()) {
+        List<TimeAxis.Mark> marks = axis.marks();
+        double nextTick = Double.MAX_VALUE;
+        double nextAbove = Double.MAX_VALUE;
+        // From the right: the first mark lies before the chart and is drawn at its edge, so it is the one to give way.
+        for (int place = marks.size() - 1; place >= 0; place--) {
+            TimeAxis.Mark mark = marks.get(place);
             double x = axis.x(mark.at());
             svg.line(mark.above().isEmpty() ? "g-grid" : "g-grid g-major", x, HEAD - 16.0, x, height);
-            svg.words("g-tick", x + 3, HEAD - 6.0, mark.label());
-            if (!mark.above().isEmpty() && x >= free) {
-                svg.words("g-above", x + 3, 13, mark.above());
-                free = x + 20 + mark.above().length() * 7.0;
-            }
+            nextTick = label("g-tick", mark.label(), x, HEAD - 6.0, nextTick);
+            nextAbove = label("g-above", mark.above(), x, 13, nextAbove);
         }
+    }
+
+    /** Written if it ends before the next one begins; returns where the leftmost label begins now. */
+    private double label(String style, String words, double x, double line, double next) {
+        if (words.isEmpty() || x + words.length() * 7.0 > next) {
+            return next;
+        }
+        svg.words(style, x + 3, line, words);
+        return x;
     }
 
     private void window(Lane window) {

@@ -4,10 +4,13 @@ import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.execution.engine.Runs;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.NodeStatuses;
 import io.convoy.plan.review.Plans;
 import io.convoy.wave.people.Explanation;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
 
 /** Collects what was seen, planned and done of one cluster. */
 @Singleton
@@ -17,12 +20,14 @@ class ClusterRecords {
     private final SchemaPermits permits;
     private final Plans plans;
     private final Runs runs;
+    private final ClusterHistory history;
 
-    ClusterRecords(NodeStatuses statuses, SchemaPermits permits, Plans plans, Runs runs) {
+    ClusterRecords(NodeStatuses statuses, SchemaPermits permits, Plans plans, Runs runs, ClusterHistory history) {
         this.statuses = statuses;
         this.permits = permits;
         this.plans = plans;
         this.runs = runs;
+        this.history = history;
     }
 
     ClusterView view(Cluster cluster, ClusterSummary summary, Explanation why) {
@@ -34,6 +39,11 @@ class ClusterRecords {
                 permits.open(cluster.name()),
                 plans.revisions(cluster.name()),
                 plans.approval(cluster.name()),
-                runs.of(cluster.name()));
+                runs.of(cluster.name()),
+                history.of(cluster.name()));
+    }
+
+    Optional<List<String>> clients(Cluster cluster) {
+        return plans.clients(cluster);
     }
 }

@@ -1,11 +1,13 @@
 package io.convoy.ui.clusters;
 
 import io.convoy.api.http.Needs;
+import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.Clusters;
 import io.convoy.api.inventory.FleetList;
 import io.convoy.api.program.SeenExplanations;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
@@ -18,6 +20,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** One cluster: for its owner as well as for those who move it. */
@@ -54,5 +58,23 @@ class ClusterResource {
         PageView page = pages.of(Section.FLEET, name.value());
         return new ClusterPage(
                 page, records.view(stored.cluster(), fleet.summary(stored.cluster()), explanations.of(name)));
+    }
+
+    /** @param clients one line each; empty where the cluster cannot be asked */
+    @CheckedTemplate(basePath = "clusters", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
+    record ClientsPage(PageView page, ClusterSummary cluster, Optional<List<String>> clients)
+            implements TemplateInstance {}
+
+    /** A page of its own, because the cluster is asked for it. */
+    @GET
+    @Path("/clients")
+    @Needs(Permission.FLEET_READ)
+    @Operation(hidden = true)
+    public TemplateInstance clients(@PathParam("name") String text) {
+        Cluster cluster = clusters.named(text).cluster();
+        return new ClientsPage(
+                pages.of(Section.FLEET, "Who uses " + cluster.name()).still(),
+                fleet.summary(cluster),
+                records.clients(cluster));
     }
 }

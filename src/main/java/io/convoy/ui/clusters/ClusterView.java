@@ -4,6 +4,7 @@ import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.execution.run.Run;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
@@ -30,7 +31,8 @@ record ClusterView(
         List<Permit> permits,
         List<PlanRevision> plans,
         Optional<Approval> approval,
-        List<Run> runs) {
+        List<Run> runs,
+        List<ClusterHistory.ImportedChange> history) {
 
     /** A run in a few words. */
     record RunRow(Run run) {

@@ -15,6 +15,7 @@ import java.util.function.Function;
 /** By what clusters are filtered and counted. */
 enum Facet {
     KIND("Kind", cluster -> List.of(cluster.kind())),
+    VERSION("Version", cluster -> List.of(cluster.version())),
     STATE("State", cluster -> List.of(cluster.state())),
     WAVE("Wave", cluster -> List.of(Objects.requireNonNullElse(cluster.wave(), ClusterFilter.NONE))),
     ENVIRONMENT("Environment", cluster -> List.of(cluster.environment())),

@@ -32,11 +32,13 @@ class FleetResource {
     private final Pages pages;
     private final FleetList fleet;
     private final Programs programs;
+    private final Outlooks outlooks;
 
-    FleetResource(Pages pages, FleetList fleet, Programs programs) {
+    FleetResource(Pages pages, FleetList fleet, Programs programs, Outlooks outlooks) {
         this.pages = pages;
         this.fleet = fleet;
         this.programs = programs;
+        this.outlooks = outlooks;
     }
 
     /**
@@ -45,7 +47,8 @@ class FleetResource {
      * @param orders what the reader can do with several clusters at once
      */
     @CheckedTemplate(basePath = "fleet", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record FleetPage(PageView page, FleetView fleet, List<BulkOrder> orders) implements TemplateInstance {}
+    record FleetPage(PageView page, FleetView fleet, List<FleetRow> rows, List<BulkOrder> orders)
+            implements TemplateInstance {}
 
     @GET
     @Needs(value = Permission.FLEET_READ, anywhere = true)
@@ -71,6 +74,7 @@ class FleetResource {
         return new FleetPage(
                 page,
                 view,
+                view.rows(outlooks.present()),
                 BulkOrder.choices(page.grants(), programs.program().program().waves()));
     }
 }

@@ -5,6 +5,7 @@ import io.convoy.ui.page.Address;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,11 +34,11 @@ record FleetView(
     /** Whether the list shows a column. */
     record ColumnChoice(FleetColumn column, boolean chosen) {}
 
-    public List<FleetRow> rows() {
+    List<FleetRow> rows(Function<ClusterSummary, Outlooks.Outlook> outlooks) {
         return found.stream()
                 .skip((number - 1L) * ROWS)
                 .limit(ROWS)
-                .map(cluster -> FleetRow.of(cluster, columns))
+                .map(cluster -> FleetRow.of(cluster, columns, outlooks.apply(cluster)))
                 .toList();
     }
 

@@ -1,6 +1,8 @@
 package io.convoy.ui.page;
 
 import io.convoy.api.http.CallerIdentity;
+import io.convoy.base.Refusal;
+import io.convoy.base.StepId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -41,6 +43,23 @@ public class Pages {
     /** Which part of a list is asked for with {@code page=}: the first one, where that is no number. */
     public static int number(@Nullable String text) {
         return text != null && text.matches("[1-9]\\d{0,5}") ? Integer.parseInt(text) : 1;
+    }
+
+    /** People say why: whoever looks at the audit record in half a year wants to know. */
+    public static String reason(@Nullable String text) {
+        if (text == null || text.isBlank()) {
+            throw Refusal.invalidAt("/reason", "Say why: the reason is kept in the audit record");
+        }
+        return text;
+    }
+
+    /** The step that a form names. */
+    public static StepId step(String text) {
+        try {
+            return new StepId(text);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.invalidAt("/step", "'" + text + "' is not the id of a step: load the page again");
+        }
     }
 
     /** Of the page that is asked for. */

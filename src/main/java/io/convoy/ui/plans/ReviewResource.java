@@ -80,17 +80,9 @@ class ReviewResource {
             @FormParam("step") @Nullable String step,
             @FormParam("text") @Nullable String text) {
         Optional<StepId> about =
-                Optional.ofNullable(step).filter(id -> !id.isBlank()).map(ReviewResource::step);
+                Optional.ofNullable(step).filter(id -> !id.isBlank()).map(Pages::step);
         comments.add(plans.find(name, revision), about, text == null ? "" : text, caller.actor());
         return back(name, revision, about.map(StepId::value).orElse("comments"), "Your comment was added");
-    }
-
-    private static StepId step(String text) {
-        try {
-            return new StepId(text);
-        } catch (IllegalArgumentException e) {
-            throw Refusal.invalidAt("/step", "'" + text + "' is not the id of a step");
-        }
     }
 
     @POST

@@ -5,6 +5,7 @@ import io.convoy.plan.form.PlanDocument;
 import io.convoy.plan.form.PlanDocument.Alike;
 import io.convoy.plan.form.PlanDocument.StepText;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Overview;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanComment;
 import io.convoy.plan.review.PlanDifference;
@@ -100,6 +101,15 @@ final class ReviewView {
     /** About the whole plan. */
     public List<PlanComment> comments() {
         return review.comments(Optional.empty());
+    }
+
+    public List<Stage> stages() {
+        return plan().overview().map(Stage::of).orElse(List.of());
+    }
+
+    /** Keyspaces or topics, the largest first. */
+    public List<Overview.Share> contents() {
+        return plan().overview().map(Overview::data).orElse(List.of());
     }
 
     public List<Chapter> chapters() {

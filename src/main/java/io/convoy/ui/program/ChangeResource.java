@@ -8,6 +8,7 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.program.form.ProgramForm;
 import io.convoy.program.form.ProgramPlaces;
 import io.convoy.program.model.Program;
+import io.convoy.simulation.forecast.LimitCost;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
@@ -19,6 +20,7 @@ import io.convoy.wave.timeline.Trials;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -26,11 +28,13 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +77,7 @@ class ChangeResource {
             @Nullable TrialView trial,
             String refused,
             List<Problem> problems,
+            List<ProgramField> fields,
             List<ProgramVersions.Version> versions)
             implements TemplateInstance {}
 
@@ -97,6 +102,29 @@ class ChangeResource {
         } catch (Refusal refusal) {
             return refused(stored, refusal);
         }
+    }
+
+    @POST
+    @Path("/fields")
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Needs(Permission.FLEET_READ)
+    @Operation(hidden = true)
+    public Response fields(@Nullable MultivaluedMap<String, String> sent) {
+        return page(ProgramField.of(programs.program().program()).stream()
+                .flatMap(field -> field.change(sent == null ? null : sent.getFirst(field.path())).stream())
+                .collect(Collectors.joining(";")));
+    }
+
+    /** How much sooner the program would end without each of its limits and rules. */
+    @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
+    record CostsPage(PageView page, List<LimitCost> costs) implements TemplateInstance {}
+
+    @GET
+    @Path("/costs")
+    @Needs(Permission.FLEET_READ)
+    @Operation(hidden = true)
+    public TemplateInstance costs() {
+        return new CostsPage(pages.of(Section.PROGRAM, "What each limit costs").still(), trials.costs());
     }
 
     @POST
@@ -154,13 +182,14 @@ class ChangeResource {
     }
 
     private ChangePage view(Draft draft, @Nullable Trial trial, String refused, List<Problem> problems) {
-        PageView page = pages.of(Section.PROGRAM, "Change the program");
+        PageView page = pages.of(Section.PROGRAM, "Change the program").still();
         return new ChangePage(
                 page,
                 draft,
                 trial == null ? null : new TrialView(trial),
                 refused,
                 problems,
+                ProgramField.of(programs.program().program()),
                 versions.all().stream().limit(VERSIONS).toList());
     }
 }

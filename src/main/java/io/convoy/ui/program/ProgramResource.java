@@ -4,7 +4,6 @@ import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
 import io.convoy.api.program.SeenTimeline;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.decide.LimitUse;
 import io.convoy.program.times.Span;
 import io.convoy.ui.chart.GanttChart;
 import io.convoy.ui.chart.GanttView;
@@ -14,6 +13,7 @@ import io.convoy.ui.page.Section;
 import io.convoy.wave.people.ProgramProgress;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Wave;
+import io.convoy.wave.timeline.Trends;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateInstance;
@@ -41,12 +41,14 @@ class ProgramResource {
     private final Pages pages;
     private final SeenTimeline timelines;
     private final ProgramProgress progress;
+    private final Trends trends;
     private final CallerRights rights;
 
-    ProgramResource(Pages pages, SeenTimeline timelines, ProgramProgress progress, CallerRights rights) {
+    ProgramResource(Pages pages, SeenTimeline timelines, ProgramProgress progress, Trends trends, CallerRights rights) {
         this.pages = pages;
         this.timelines = timelines;
         this.progress = progress;
+        this.trends = trends;
         this.rights = rights;
     }
 
@@ -56,7 +58,6 @@ class ProgramResource {
      * @param zooms to choose from
      * @param end likely end of the program; null while it is unknown
      * @param latest by which it has ended nine times out of ten
-     * @param holds that stand, in a sentence each
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ProgramPage(
@@ -67,9 +68,12 @@ class ProgramResource {
             @Nullable Instant latest,
             RawString chart,
             List<WaveRow> waves,
-            List<LimitUse> limits,
-            List<String> holds)
+            List<LimitRow> limits,
+            List<HoldRow> holds)
             implements TemplateInstance {}
+
+    /** A hold in a sentence. */
+    record HoldRow(String scope, String words) {}
 
     @GET
     @Needs(value = Permission.FLEET_READ, anywhere = true)
@@ -82,10 +86,7 @@ class ProgramResource {
         Timeline timeline = timelines.present(view);
         Predicate<String> shown = shown(timeline, open == null ? List.of() : open);
         GanttView drawn = new GanttView(
-                chosen == Zoom.ALL ? timeline.whole() : view,
-                page.zone(),
-                shown,
-                name -> "/ui/clusters/" + name + "/plans/latest");
+                chosen == Zoom.ALL ? timeline.whole() : view, page.zone(), shown, name -> "/ui/clusters/" + name);
         return new ProgramPage(
                 page,
                 List.of(Zoom.values()),
@@ -96,9 +97,9 @@ class ProgramResource {
                 timeline.waves().stream()
                         .map(wave -> new WaveRow(wave, shown.test(wave.name())))
                         .toList(),
-                rights.seeAll() ? progress.limits() : List.of(),
+                rights.seeAll() ? LimitRow.of(progress.limits(), trends.limits(), page.now()) : List.of(),
                 timeline.holds().stream()
-                        .map(hold -> GanttChart.words(hold, page.zone()))
+                        .map(hold -> new HoldRow(hold.scope().value(), GanttChart.words(hold, page.zone())))
                         .toList());
     }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How much of the program the chart shows. */
 enum Zoom {
+    HOURS("12 hours", Duration.ofHours(12)),
     DAYS("3 days", Duration.ofDays(3)),
     WEEKS("4 weeks", Duration.ofDays(28)),
     MONTHS("3 months", Duration.ofDays(91)),

@@ -3,11 +3,9 @@ package io.convoy.ui.runs;
 import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
 import io.convoy.api.runs.RunOrders;
-import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
-import io.convoy.base.StepId;
 import io.convoy.execution.engine.Runs;
-import io.convoy.execution.latency.Latencies;
+import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
@@ -38,20 +36,21 @@ class RunResource {
     private final Pages pages;
     private final Runs runs;
     private final RunOrders orders;
-    private final Latencies latencies;
+    private final Surroundings surroundings;
     private final CallerRights rights;
 
-    RunResource(Pages pages, Runs runs, RunOrders orders, Latencies latencies, CallerRights rights) {
+    RunResource(Pages pages, Runs runs, RunOrders orders, Surroundings surroundings, CallerRights rights) {
         this.pages = pages;
         this.runs = runs;
         this.orders = orders;
-        this.latencies = latencies;
+        this.surroundings = surroundings;
         this.rights = rights;
     }
 
     /** Phases, the present step, the steps of one phase, and buttons that say what they will do. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record RunPage(PageView page, RunView view, @Nullable ClientsView clients) implements TemplateInstance {}
+    record RunPage(PageView page, RunView view, @Nullable ClientsView clients, Surroundings.Others others)
+            implements TemplateInstance {}
 
     @GET
     @Needs(Permission.FLEET_READ)
@@ -66,8 +65,24 @@ class RunResource {
         return new RunPage(
                 page.titled("Run of " + report.run().cluster()),
                 RunView.of(report, reason, chosen, page.now()),
-                ClientsView.of(latencies.of(report.run().id(), ClientsView.MOST), page.zone())
-                        .orElse(null));
+                surroundings.clients(report.run(), page.zone()).orElse(null),
+                surroundings.others(report.run()));
+    }
+
+    /** The run as it stood after one of its events. */
+    @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
+    record ReplayPage(PageView page, Run run, Replay replay) implements TemplateInstance {}
+
+    @GET
+    @Path("/replay")
+    @Needs(Permission.FLEET_READ)
+    @Operation(hidden = true)
+    public TemplateInstance replay(@PathParam("id") String id, @QueryParam("event") @Nullable String event) {
+        RunReport report = runs.report(RunId.parse(id));
+        return new ReplayPage(
+                pages.of(Section.RUNS, "Replay of " + report.run().cluster()).still(),
+                report.run(),
+                Replay.of(report.steps(), Pages.number(event)));
     }
 
     @POST
@@ -75,7 +90,7 @@ class RunResource {
     @Needs(Permission.MOVE_STOP)
     @Operation(hidden = true)
     public Response pause(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.pause(RunId.parse(id), said(reason));
+        orders.pause(RunId.parse(id), Pages.reason(reason));
         return next(id, "The run stops at its next safe point");
     }
 
@@ -84,7 +99,7 @@ class RunResource {
     @Needs(Permission.MOVE_START)
     @Operation(hidden = true)
     public Response resume(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.resume(RunId.parse(id), said(reason));
+        orders.resume(RunId.parse(id), Pages.reason(reason));
         return next(id, "The run continues");
     }
 
@@ -93,7 +108,7 @@ class RunResource {
     @Needs(Permission.MOVE_START)
     @Operation(hidden = true)
     public Response retry(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.retry(RunId.parse(id), said(reason));
+        orders.retry(RunId.parse(id), Pages.reason(reason));
         return next(id, "The step is tried again");
     }
 
@@ -102,7 +117,7 @@ class RunResource {
     @Needs(Permission.MOVE_UNDO)
     @Operation(hidden = true)
     public Response rollBack(@PathParam("id") String id, @FormParam("reason") @Nullable String reason) {
-        orders.rollBack(RunId.parse(id), said(reason));
+        orders.rollBack(RunId.parse(id), Pages.reason(reason));
         return next(id, "The run undoes its steps, the last one first");
     }
 
@@ -114,19 +129,8 @@ class RunResource {
             @PathParam("id") String id,
             @FormParam("step") @Nullable String step,
             @FormParam("reason") @Nullable String reason) {
-        if (step == null || step.isBlank()) {
-            throw Refusal.invalidAt("/step", "The answer does not say which step it is for: load the page again");
-        }
-        orders.confirm(RunId.parse(id), new StepId(step), said(reason));
+        orders.confirm(RunId.parse(id), Pages.step(step == null ? "" : step), Pages.reason(reason));
         return next(id, "Your answer was recorded");
-    }
-
-    /** People say why: whoever looks at the audit record in half a year wants to know. */
-    private static String said(@Nullable String reason) {
-        if (reason == null || reason.isBlank()) {
-            throw Refusal.invalidAt("/reason", "Say why: the reason is kept in the audit record");
-        }
-        return reason;
     }
 
     private Response next(String id, String said) {

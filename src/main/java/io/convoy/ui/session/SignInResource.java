@@ -85,6 +85,10 @@ class SignInResource {
 
     /** Only to pages of the console itself. */
     static String own(@Nullable String next) {
-        return next != null && next.matches("/ui([/?][\\x21-\\x7e&&[^\\\\]]*)?") ? next : HOME;
+        return next != null
+                        && next.matches("/ui([/?][-\\w.~!$&'()*+,;=:@/?%]*)?")
+                        && !next.matches(".*%(?!\\p{XDigit}{2}).*")
+                ? next
+                : HOME;
     }
 }

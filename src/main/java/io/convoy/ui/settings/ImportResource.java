@@ -1,13 +1,12 @@
 package io.convoy.ui.settings;
 
-import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.Needs;
+import io.convoy.api.inventory.ImportOrders;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.SourceFile;
 import io.convoy.inventory.binding.Sources;
 import io.convoy.inventory.store.InventoryImport;
-import io.convoy.inventory.store.InventoryImports;
 import io.convoy.inventory.store.Removal;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
@@ -40,13 +39,11 @@ import org.jspecify.annotations.Nullable;
 class ImportResource {
 
     private final Pages pages;
-    private final InventoryImports imports;
-    private final CallerIdentity caller;
+    private final ImportOrders imports;
 
-    ImportResource(Pages pages, InventoryImports imports, CallerIdentity caller) {
+    ImportResource(Pages pages, ImportOrders imports) {
         this.pages = pages;
         this.imports = imports;
-        this.caller = caller;
     }
 
     /**
@@ -88,10 +85,7 @@ class ImportResource {
             @FormParam("fleet") @Nullable String fleet) {
         String file = name == null ? "" : name;
         InventoryImport result = imports.run(
-                caller.actor(),
-                sources(new SourceFile(file, decoded(content))),
-                named(fleet == null ? "" : fleet),
-                Removal.NONE);
+                sources(new SourceFile(file, decoded(content))), named(fleet == null ? "" : fleet), Removal.NONE);
         return pages.next(
                 "/ui/settings#import",
                 "Imported " + file + ": " + result.added().size() + " clusters are new, "

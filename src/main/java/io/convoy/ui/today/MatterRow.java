@@ -33,17 +33,23 @@ record MatterRow(AgendaBody.Item item) {
         return LOOKS.getOrDefault(item.kind(), new Look("waiting", "quiet", "Waits"));
     }
 
-    /** Where somebody sees more of it; empty where there is no page for it. */
+    /** Where it can be done. */
     public String address() {
         if (item.run().isPresent()) {
             return "/ui/runs/" + item.run().get();
         }
-        return item.count() == 1
-                ? "/ui/clusters/" + item.clusters().get(0)
-                : item.wave()
-                        .map(wave ->
-                                Address.of("/ui/clusters").with("wave", wave).toString())
-                        .orElse("");
+        String wave =
+                item.wave().map(name -> "/ui/waves/" + Address.encoded(name)).orElse("/ui/program");
+        String cluster = item.count() == 1 ? "/ui/clusters/" + item.clusters().get(0) : "";
+        return switch (item.kind()) {
+            case "WAVE", "RESUME" -> wave;
+            case "HOLD" -> "/ui/program#holds";
+            case "WEBHOOK" -> "/ui/settings#subscribers";
+            case "REVIEW" -> cluster.isEmpty() ? "/ui/plans" : cluster + "/plans/latest";
+            case "PLAN" ->
+                Address.of("/ui/clusters").with("wave", item.wave().orElse("")).toString();
+            default -> cluster.isEmpty() ? wave : cluster;
+        };
     }
 
     public @Nullable Instant since() {

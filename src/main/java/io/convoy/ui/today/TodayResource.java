@@ -9,6 +9,7 @@ import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.timeline.Timeline.Outcome;
+import io.convoy.wave.timeline.Trends;
 import io.convoy.wave.today.Standings;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -31,11 +32,13 @@ class TodayResource {
     private final Pages pages;
     private final SeenAgenda agenda;
     private final SeenTimeline timelines;
+    private final Trends trends;
 
-    TodayResource(Pages pages, SeenAgenda agenda, SeenTimeline timelines) {
+    TodayResource(Pages pages, SeenAgenda agenda, SeenTimeline timelines, Trends trends) {
         this.pages = pages;
         this.agenda = agenda;
         this.timelines = timelines;
+        this.trends = trends;
     }
 
     /**
@@ -50,6 +53,7 @@ class TodayResource {
             Standings standings,
             @Nullable Instant end,
             @Nullable Instant latest,
+            @Nullable Drift drift,
             List<MatterRow> matters)
             implements TemplateInstance {}
 
@@ -65,6 +69,7 @@ class TodayResource {
                 present.standings(),
                 end.likely().orElse(null),
                 end.latest().orElse(null),
+                end.likely().flatMap(likely -> Drift.of(likely, trends.ends())).orElse(null),
                 present.items().stream().map(MatterRow::new).toList());
     }
 }

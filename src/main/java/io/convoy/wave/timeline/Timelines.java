@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The stored program on an axis of time. */
 @ApplicationScoped
@@ -42,6 +43,13 @@ public class Timelines {
                 .recent(patience)
                 .map(prospect -> TimelineDraft.outcome(prospect.forecast().end()))
                 .orElse(Outcome.UNKNOWN);
+    }
+
+    /** When each cluster is expected to start, by the last forecast; nobody waits for a new one. */
+    public Function<ClusterName, Optional<Instant>> starts() {
+        Optional<Prospect> last = prospects.recent(Duration.ZERO);
+        return cluster -> last.flatMap(prospect ->
+                prospect.roster().find(cluster).flatMap(prospect.expected().course()::start));
     }
 
     /**

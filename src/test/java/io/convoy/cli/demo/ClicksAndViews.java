@@ -20,7 +20,7 @@ final class ClicksAndViews {
 
     private static final ZooKeeperLayout ENSEMBLE =
             new ZooKeeperLayout(new ClusterName("shared"), "zk_old", "127.31.9", 1);
-    private static final Map<String, String> ALONE = Map.of(
+    static final Map<String, String> ALONE = Map.of(
             "default.replication.factor", "1",
             "min.insync.replicas", "1",
             "offsets.topic.num.partitions", "1",

@@ -99,7 +99,7 @@ class K8ssandraMoveIT {
         convoy.startWave("for-good");
         String run = convoy.run(runs + 1);
         for (String step : List.of("pause-operators", "apply-cluster", "rebuild-datacenter")) {
-            convoy.awaitStep(run, step, seen -> true);
+            convoy.awaitBegun(run, step);
             convoy.kill();
             convoy.startAgain();
         }

@@ -13,6 +13,8 @@ import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.TestKafka;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.ui.PageCheck;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +56,7 @@ class KilledConvoyKafkaIT {
     }
 
     @Test
-    void aConvoyThatIsKilledWhilePartitionsMoveGoesOnAndNoRecordIsLost() {
+    void aConvoyThatIsKilledWhilePartitionsMoveGoesOnAndNoRecordIsLost() throws IOException {
         convoy.approve(convoy.plan());
         convoy.startWave("kafka");
         String run = convoy.run(1);
@@ -84,6 +86,17 @@ class KilledConvoyKafkaIT {
         assertThat(tools.objections(List.of(4, 5, 6))).isEmpty();
         assertThat(tools.quorum()).isEqualTo("4,5,6");
         WitnessedRecords.areFlawless(witness);
+        PageCheck.all(
+                convoy.client().address("/"),
+                Map.of(
+                        "real-plan",
+                        "/ui/clusters/payments/plans/latest",
+                        "real-run",
+                        "/ui/runs/" + run,
+                        "real-cluster",
+                        "/ui/clusters/payments",
+                        "real-evidence",
+                        "/ui/clusters/payments/evidence"));
     }
 
     private static String detail(JsonNode step) {

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -101,9 +103,52 @@ final class TestConvoy implements AutoCloseable {
                 .isPresent());
     }
 
+    /** Until a step of that kind has begun; a short one may have ended, too, before anybody looks. */
+    void awaitBegun(String run, String kind) {
+        awaitRun(run, seen -> items(seen.path("steps"))
+                .anyMatch(step ->
+                        isOf(kind, step) && !step.path("status").asText().equals("PENDING")));
+    }
+
     /** The run when it stands still. */
     JsonNode awaitEnd(String run) {
         return awaitRun(run, RunView::stands);
+    }
+
+    /**
+     * Takes a run to its end, kills Convoy at the first step that it sees of each phase, and answers every gate.
+     *
+     * @param people what they do when a step begins, by its id without the number
+     * @return the phases in which Convoy was killed
+     */
+    Set<String> finishKilledInEachPhase(String run, Map<String, Runnable> people) {
+        Set<String> killed = new LinkedHashSet<>();
+        JsonNode at = awaitStepAfter(run, "");
+        while (!RunView.stands(at)) {
+            JsonNode step = RunView.current(at).orElseThrow();
+            String id = step.path("id").asText();
+            if (killed.add(step.path("phase").asText())) {
+                kill();
+                startAgain();
+            }
+            people.getOrDefault(id.substring(id.indexOf('-') + 1), () -> {}).run();
+            if (Set.of("gate", "leave-clients", "point-of-no-return")
+                    .contains(step.path("kind").asText())) {
+                confirm(run, at);
+            }
+            at = awaitStepAfter(run, id);
+        }
+        assertThat(at.path("state").asText()).isEqualTo("SUCCEEDED");
+        return killed;
+    }
+
+    private JsonNode awaitStepAfter(String run, String id) {
+        return awaitRun(
+                run,
+                seen -> RunView.stands(seen)
+                        || RunView.current(seen)
+                                .filter(step -> !step.path("id").asText().equals(id))
+                                .isPresent());
     }
 
     private JsonNode awaitRun(String run, Predicate<JsonNode> wish) {

@@ -38,15 +38,21 @@ public final class TestInstance implements AutoCloseable {
         return ProcessHandle.of(server.pid()).orElseThrow();
     }
 
-    void kill() {
+    public void kill() {
         ProcessHandle process = process();
         process.destroyForcibly();
         process.onExit().join();
         server.close();
     }
 
-    void startAgain() {
+    public void startAgain() {
         server = DemoServer.start(place, port, environment);
+    }
+
+    /** As a rolling update does. */
+    void replace() {
+        server.close();
+        startAgain();
     }
 
     void stop() {

@@ -6,19 +6,19 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.convoy.PostgresForTests;
+import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
 import io.convoy.execution.latency.Latencies.Sample;
 import io.convoy.execution.run.ClientLatency;
 import io.convoy.execution.run.RunRig;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.Undo;
-import io.convoy.ui.PretendedRun;
+import io.convoy.wave.PretendedFleet;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,12 +32,14 @@ class LatenciesTest {
 
     private final RunRig.Parts parts;
     private final Latencies latencies;
+    private final PretendedFleet fleet;
 
     private RunRig rig;
 
-    LatenciesTest(RunRig.Parts parts, Latencies latencies) {
+    LatenciesTest(RunRig.Parts parts, Latencies latencies, PretendedFleet fleet) {
         this.parts = parts;
         this.latencies = latencies;
+        this.fleet = fleet;
     }
 
     @BeforeEach
@@ -48,6 +50,7 @@ class LatenciesTest {
 
     @AfterEach
     void end() {
+        fleet.end();
         rig.end();
     }
 
@@ -70,8 +73,9 @@ class LatenciesTest {
 
     @Test
     void whereThereIsNoRoomForAllTheWorstIsShown() {
-        RunId run = RunId.parse(
-                PretendedRun.started("felt-" + UUID.randomUUID().toString().substring(0, 8)));
+        ClusterName cluster = fleet.approved(1, Duration.ofHours(1)).get(0);
+        RunId run =
+                PretendedFleet.inTransaction(() -> fleet.start(cluster, "felt")).id();
         latencies.keep(run, NOON, felt(500, 0));
         latencies.keep(run, NOON.plusSeconds(60), felt(20, 3));
         latencies.keep(run, NOON.plusSeconds(120), felt(30, 0));

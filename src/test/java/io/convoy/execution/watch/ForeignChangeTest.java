@@ -3,7 +3,9 @@ package io.convoy.execution.watch;
 import static io.convoy.execution.run.RunRig.ANN;
 import static io.convoy.execution.run.RunRig.inTransaction;
 import static io.convoy.execution.run.RunRig.waits;
+import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.equalTo;
 
 import io.convoy.PostgresForTests;
 import io.convoy.base.ClusterName;
@@ -82,6 +84,20 @@ class ForeignChangeTest {
                         + " name; node 10.9.9.9 is new in dc_old r1, expected no such node. Change it back and"
                         + " retry, retry to continue with the cluster as it is now, or roll back"));
         assertThat(rig.acts("cluster.changed")).hasSize(1);
+    }
+
+    @Test
+    void theApiShowsWhatWasToldAndWhetherItIsAccepted() {
+        String changed = "/api/v1/runs/" + rig.run + "/changes";
+        told(SUDDEN);
+        get(changed)
+                .then()
+                .body("items.subject", equalTo(List.of(SUDDEN.subject())))
+                .body("items[0].accepted", equalTo(false));
+
+        rig.ask(runs -> runs.retry(rig.run, ANN));
+
+        get(changed).then().body("items.accepted", equalTo(List.of(true)));
     }
 
     @Test

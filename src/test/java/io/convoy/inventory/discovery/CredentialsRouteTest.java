@@ -68,14 +68,24 @@ class CredentialsRouteTest {
         Fleet moved = new Fleet("x", List.of(withCredentials("10.2.0.66")));
         Fleet foreign = new Fleet("x", List.of(withCredentials("203.0.113.9")));
 
-        assertThat(ImportedLogins.check(same, List.of(), usual)).isEmpty();
-        assertThat(ImportedLogins.check(same, List.of(orders), usual)).isEmpty();
-        assertThat(ImportedLogins.check(moved, List.of(orders), usual))
+        assertThat(ImportedLogins.check(same, List.of(), usual, cluster -> false))
+                .isEmpty();
+        assertThat(ImportedLogins.check(same, List.of(orders), usual, cluster -> false))
+                .isEmpty();
+        assertThat(ImportedLogins.check(moved, List.of(orders), usual, cluster -> false))
                 .hasValueSatisfying(refusal -> assertThat(refusal.detail()).contains("'orders'", "administrator"));
-        assertThat(ImportedLogins.check(foreign, List.of(), usual)).isPresent();
-        assertThat(ImportedLogins.check(foreign, foreign.clusters(), usual))
+        assertThat(ImportedLogins.check(foreign, List.of(), usual, cluster -> false))
+                .isPresent();
+        assertThat(ImportedLogins.check(foreign, foreign.clusters(), usual, cluster -> false))
                 .as("an administrator has imported it")
                 .isEmpty();
+    }
+
+    @Test
+    void aCloudsMetadataServiceIsKnownAlsoInsideThePrivateNetwork() {
+        assertThat(List.of("169.254.169.254", "100.100.100.200", "fd00:ec2::254"))
+                .allMatch(CredentialsRoute::isOfCloud);
+        assertThat(List.of("10.2.0.1", "127.0.0.1")).noneMatch(CredentialsRoute::isOfCloud);
     }
 
     @Test

@@ -244,7 +244,8 @@ class InventoryImportsTest {
     }
 
     private List<String> names(ClusterQuery query) {
-        return store.matching(query).stream()
+        return store.all().stream()
+                .filter(query)
                 .map(cluster -> cluster.name().value())
                 .toList();
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class MemoryOfFilesTest {
+class MemoryOfFilesIT {
 
     /** What a server that does nothing else holds. */
     private static final String OTHERS = "90";

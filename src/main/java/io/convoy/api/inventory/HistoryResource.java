@@ -1,0 +1,32 @@
+package io.convoy.api.inventory;
+
+import io.convoy.api.http.Needs;
+import io.convoy.api.http.Page;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.store.ClusterHistory;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** What imports have changed about a cluster. */
+@Path("/api/v1/clusters/{name}/history")
+@Tag(name = "Inventory")
+class HistoryResource {
+
+    private final Clusters clusters;
+    private final ClusterHistory history;
+
+    HistoryResource(Clusters clusters, ClusterHistory history) {
+        this.clusters = clusters;
+        this.history = history;
+    }
+
+    @GET
+    @Needs(Permission.FLEET_READ)
+    @Operation(summary = "The last twenty imports that changed facts of the cluster, newest first")
+    public Page<ClusterHistory.ImportedChange> history(@PathParam("name") String name) {
+        return new Page<>(history.of(clusters.named(name).cluster().name()), null);
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.api.runs;
+
+import io.convoy.api.http.Needs;
+import io.convoy.api.http.Page;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.execution.engine.Runs;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.watch.ToldChanges;
+import io.convoy.identity.roles.Permission;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** What others have changed about the cluster of a run. */
+@Path("/api/v1/runs/{id}/changes")
+@Blocking
+class ChangesResource {
+
+    private final Runs runs;
+    private final ToldChanges changes;
+
+    ChangesResource(Runs runs, ToldChanges changes) {
+        this.runs = runs;
+        this.changes = changes;
+    }
+
+    @GET
+    @Needs(Permission.FLEET_READ)
+    @Operation(summary = "What was changed about the cluster outside the run, and whether somebody has accepted it")
+    public Page<ToldChanges.ToldChange> list(@PathParam("id") String id) {
+        Run run = runs.find(RunId.parse(id)).orElseThrow(() -> Refusal.notFound("There is no run " + id));
+        return new Page<>(changes.of(run.id()), null);
+    }
+}

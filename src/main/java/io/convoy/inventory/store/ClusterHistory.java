@@ -1,0 +1,57 @@
+package io.convoy.inventory.store;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** What imports have changed about each cluster. */
+@ApplicationScoped
+public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, UUID> {
+
+    private static final int LISTED = 20;
+    private static final int MOST_FACTS = 20;
+    private static final int LONGEST_FACT = 300;
+
+    private final Clock clock;
+
+    ClusterHistory(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** What one import has changed, each fact as in {@code version: 4.1.9 → 4.1.10}. */
+    public record ImportedChange(Instant at, String by, List<String> facts) {}
+
+    /** The last {@value #LISTED}, the newest first. */
+    @Transactional
+    public List<ImportedChange> of(ClusterName cluster) {
+        return find("cluster = ?1 order by at desc", cluster.value()).page(0, LISTED).list().stream()
+                .map(row -> new ImportedChange(row.at, row.actor, List.of(row.facts)))
+                .toList();
+    }
+
+    /** In the import's transaction. */
+    void note(InventoryImport.ChangedCluster changed, Actor by) {
+        int more = changed.facts().size() - MOST_FACTS;
+        ClusterChangeRow row = new ClusterChangeRow();
+        row.id = UUID.randomUUID();
+        row.cluster = changed.name().value();
+        row.at = clock.instant();
+        row.actor = by.name();
+        row.facts = Stream.concat(
+                        changed.facts().stream().limit(MOST_FACTS).map(fact -> shortened(fact.toString())),
+                        more > 0 ? Stream.of("and " + more + " more") : Stream.empty())
+                .toArray(String[]::new);
+        persist(row);
+    }
+
+    private static String shortened(String fact) {
+        return fact.length() > LONGEST_FACT ? fact.substring(0, LONGEST_FACT) + "…" : fact;
+    }
+}

@@ -1,0 +1,56 @@
+package io.convoy.ui.program;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.Needs;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Counted;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.ui.page.Pages;
+import io.convoy.wave.people.Holds;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.FormParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Sets and releases holds on the page of the program. */
+@Path("/ui/holds")
+@Blocking
+@Produces(MediaType.TEXT_HTML)
+class HoldResource {
+
+    private final Pages pages;
+    private final Holds holds;
+    private final CallerIdentity caller;
+
+    HoldResource(Pages pages, Holds holds, CallerIdentity caller) {
+        this.pages = pages;
+        this.holds = holds;
+        this.caller = caller;
+    }
+
+    @POST
+    @Path("/hold/{scope: .+}")
+    @Needs(Permission.MOVE_STOP)
+    @Operation(hidden = true)
+    public Response hold(@PathParam("scope") String scope, @FormParam("reason") @Nullable String reason) {
+        Holds.Standing held =
+                holds.set(HoldScope.parse(scope), Pages.reason(reason), Optional.empty(), false, caller.actor());
+        return pages.next("/ui/program", "Held: " + Counted.of(held.clusters(), "cluster"));
+    }
+
+    @POST
+    @Path("/release/{scope: .+}")
+    @Needs(Permission.MOVE_START)
+    @Operation(hidden = true)
+    public Response release(@PathParam("scope") String scope) {
+        holds.remove(HoldScope.parse(scope), caller.actor());
+        return pages.next("/ui/program", "The hold on " + scope + " is released");
+    }
+}

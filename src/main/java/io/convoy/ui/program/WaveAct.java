@@ -1,0 +1,59 @@
+package io.convoy.ui.program;
+
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Counted;
+import io.convoy.wave.timeline.Timeline;
+import io.convoy.wave.timeline.Timeline.Progress;
+import java.util.List;
+
+/**
+ * What somebody can do with a wave, and what will happen then.
+ *
+ * @param word in the address
+ * @param will happen, one line each
+ */
+record WaveAct(String word, String verb, Permission permission, List<String> will) {
+
+    /** Those that the wave's state admits. */
+    static List<WaveAct> of(Timeline.Wave wave) {
+        String ahead = Counted.of(wave.count(Progress::isAhead), "cluster")
+                + " may start, each as soon as its plan is approved and windows, limits and holds allow it.";
+        String stop = "Nothing more of it starts. " + Counted.of(wave.count(Progress.MOVING::equals), "run")
+                + " will stop at the next safe point; nothing is undone.";
+        WaveAct abort = new WaveAct(
+                "abort",
+                "Abort",
+                Permission.MOVE_STOP,
+                List.of(stop, "You then resume or roll back each run by itself."));
+        return switch (wave.state()) {
+            case PLANNED, ABORTED ->
+                List.of(new WaveAct(
+                        "start",
+                        "Start",
+                        Permission.MOVE_START,
+                        List.of(
+                                ahead,
+                                "You can pause the wave, and roll back each run until its point of no return.")));
+            case STARTED ->
+                wave.isOver()
+                        ? List.of()
+                        : List.of(
+                                new WaveAct(
+                                        "pause",
+                                        "Pause",
+                                        Permission.MOVE_STOP,
+                                        List.of(stop, "Its runs keep their places in the limits.")),
+                                abort);
+            case PAUSED ->
+                List.of(
+                        new WaveAct(
+                                "resume",
+                                "Resume",
+                                Permission.MOVE_START,
+                                List.of(
+                                        ahead,
+                                        "Paused runs continue. The failures so far no longer count against the wave.")),
+                        abort);
+        };
+    }
+}

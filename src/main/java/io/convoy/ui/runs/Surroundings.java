@@ -1,0 +1,67 @@
+package io.convoy.ui.runs;
+
+import io.convoy.execution.latency.Latencies;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.watch.ToldChanges;
+import io.convoy.hooks.delivery.Delivery;
+import io.convoy.hooks.delivery.DeliveryStore;
+import io.convoy.hooks.permits.Permit;
+import io.convoy.hooks.permits.SchemaPermits;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Collects what others do and feel while a run moves their cluster. */
+@Singleton
+class Surroundings {
+
+    private static final int DELIVERIES = 10;
+
+    private final Latencies latencies;
+    private final ToldChanges changes;
+    private final SchemaPermits permits;
+    private final DeliveryStore deliveries;
+
+    Surroundings(Latencies latencies, ToldChanges changes, SchemaPermits permits, DeliveryStore deliveries) {
+        this.latencies = latencies;
+        this.changes = changes;
+        this.permits = permits;
+        this.deliveries = deliveries;
+    }
+
+    /** @param calls the newest ones */
+    record Others(List<ToldChanges.ToldChange> changes, List<Permit> permits, List<Call> calls) {}
+
+    /** A message to a webhook, without the answer's words: those are for administrators. */
+    record Call(Instant at, String type, String receiver, String verdict) {
+
+        static Call of(Delivery sent) {
+            return new Call(
+                    sent.sentAt(),
+                    sent.type(),
+                    sent.receiver(),
+                    sent.end()
+                            .map(end -> end.verdict()
+                                    .name()
+                                    .toLowerCase(Locale.ROOT)
+                                    .replace('_', ' '))
+                            .orElse("no answer yet"));
+        }
+    }
+
+    Optional<ClientsView> clients(Run run, ZoneId zone) {
+        return ClientsView.of(latencies.of(run.id(), ClientsView.MOST), zone);
+    }
+
+    Others others(Run run) {
+        return new Others(
+                changes.of(run.id()),
+                run.state().isFinal() ? List.of() : permits.open(run.cluster()),
+                deliveries.ofRun(run.id(), Long.MAX_VALUE, DELIVERIES).stream()
+                        .map(Call::of)
+                        .toList());
+    }
+}

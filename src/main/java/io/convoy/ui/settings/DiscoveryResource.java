@@ -1,0 +1,41 @@
+package io.convoy.ui.settings;
+
+import io.convoy.api.http.Needs;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.discovery.Discoveries;
+import io.convoy.inventory.document.InventoryExport;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.FormParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a running cluster into an inventory file, to be completed and imported. */
+@Path("/ui/settings/discovery")
+@Blocking
+class DiscoveryResource {
+
+    private final Discoveries discoveries;
+
+    DiscoveryResource(Discoveries discoveries) {
+        this.discoveries = discoveries;
+    }
+
+    @POST
+    @Needs(Permission.INVENTORY_DISCOVER)
+    @Operation(hidden = true)
+    public Response discover(
+            @FormParam("address") @Nullable String address, @FormParam("credentials") @Nullable String credentials) {
+        Map<String, String> way =
+                credentials == null || credentials.isBlank() ? Map.of() : Map.of("credentials", credentials.strip());
+        return Response.ok(
+                        InventoryExport.yaml(discoveries.discover(address == null ? "" : address.strip(), way)),
+                        "application/yaml")
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"discovered.yaml\"")
+                .build();
+    }
+}

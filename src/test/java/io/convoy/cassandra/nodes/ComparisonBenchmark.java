@@ -1,0 +1,126 @@
+package io.convoy.cassandra.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.cql.BatchStatement;
+import com.datastax.oss.driver.api.core.cql.BatchType;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.sun.management.OperatingSystemMXBean;
+import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.rows.RowComparison;
+import io.convoy.cassandra.rows.Stretch;
+import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.cassandra.verify.RepairKeyspaceHandler;
+import io.convoy.lab.cassandraclients.LabAccounts;
+import io.convoy.lab.cassandraclients.TestCql;
+import io.convoy.lab.nodes.DatacenterLayout;
+import io.convoy.lab.nodes.LabCluster;
+import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.nodes.TestLab;
+import io.convoy.plan.model.CassandraStep.RepairKeyspace;
+import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.Replication;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+
+/** Prints how many rows a second of processor time is enough for: to read them, and to compare them in two datacenters. */
+class ComparisonBenchmark {
+
+    private static final DatacenterLayout OLD = DatacenterLayout.first("pace", "dc_old", "127.11.8", 1);
+    private static final DatacenterLayout NEW = OLD.beside("dc_new", "127.11.9", 1);
+    private static final int PARTITIONS = 2_000;
+    private static final int ROWS = 100;
+    private static final int ROUNDS = 10;
+
+    @Test
+    void rowsThatAreReadAndRowsThatAreCompared() {
+        LabCluster source = TestLab.lab().cassandra(OLD.cluster(), OLD.orders());
+        LabCluster target = TestLab.lab().cassandra(NEW.cluster(), NEW.orders());
+        source.start();
+        LabAccounts.create(source, OLD.datacenter());
+        target.start();
+        try (MoveRig rig = new MoveRig(OLD.cluster(), OLD.addresses());
+                CqlSession session = TestCql.open(LabAccounts.operator(OLD.addresses(), OLD.datacenter()))) {
+            rig.complete(
+                    new SetReplicationHandler(rig.links()),
+                    new SetReplication(
+                            "system_auth",
+                            Replication.perDatacenter(Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1))));
+            rig.complete(
+                    new RepairKeyspaceHandler(rig.links()),
+                    new RepairKeyspace("system_auth", List.of(OLD.datacenter(), NEW.datacenter())));
+            fill(session);
+            CqlNode left = rig.link().cql(OLD.addresses().get(0));
+            CqlNode right = rig.link().cql(NEW.addresses().get(0));
+            for (int round = 0; round < ROUNDS; round++) {
+                tell("read", () -> read(left));
+                tell("compared", () -> compare(left, right));
+            }
+        } finally {
+            source.nodes().forEach(LabNode::retire);
+            target.nodes().forEach(LabNode::retire);
+        }
+    }
+
+    private static void fill(CqlSession session) {
+        session.execute("CREATE KEYSPACE pace WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1,"
+                + " 'dc_new': 1}");
+        session.execute("CREATE TABLE pace.lines (id int, line int, shop text, amount bigint, PRIMARY KEY (id, line))");
+        PreparedStatement insert = session.prepare(
+                "INSERT INTO pace.lines (id, line, shop, amount) VALUES (?, ?, 'a shop of some name', ?)");
+        for (int id = 0; id < PARTITIONS; id++) {
+            BatchStatement batch = BatchStatement.newInstance(BatchType.UNLOGGED)
+                    .setConsistencyLevel(DefaultConsistencyLevel.ALL)
+                    .setTimeout(Duration.ofSeconds(30));
+            for (int line = 0; line < ROWS; line++) {
+                batch = batch.add(insert.bind(id, line, (long) id * line));
+            }
+            session.execute(batch);
+        }
+    }
+
+    private static long read(CqlNode node) {
+        long rows = 0;
+        SimpleStatement all = SimpleStatement.newInstance("SELECT * FROM pace.lines")
+                .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM)
+                .setTimeout(Duration.ofSeconds(30));
+        for (Row row : node.session().execute(all)) {
+            rows += row.getInt(0) + row.getInt(1) + row.getLong("amount") >= 0 && row.getString("shop") != null ? 1 : 0;
+        }
+        return rows;
+    }
+
+    private static long compare(CqlNode left, CqlNode right) {
+        RowComparison comparison = RowComparison.of(left, "pace", "lines").orElseThrow();
+        StretchProgress progress = comparison.advance(
+                StretchProgress.notBegun(),
+                new Stretch(Long.MIN_VALUE, Long.MAX_VALUE),
+                left,
+                right,
+                Instant.now(),
+                System.nanoTime() + Duration.ofMinutes(5).toNanos());
+        assertThat(progress.isEqual()).isTrue();
+        return progress.rows();
+    }
+
+    private static void tell(String what, LongSupplier work) {
+        OperatingSystemMXBean process = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        long before = process.getProcessCpuTime();
+        long rows = work.getAsLong();
+        double seconds = (process.getProcessCpuTime() - before) / 1e9;
+        assertThat(rows).isEqualTo((long) PARTITIONS * ROWS);
+        System.out.printf(
+                Locale.ROOT, "BENCH %s: %d rows, %.0f a second of processor time%n", what, rows, rows / seconds);
+    }
+}

@@ -1,0 +1,166 @@
+package io.convoy.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.convoy.cli.demo.DemoPlace;
+import io.convoy.cli.demo.TestInstance;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What people do in the console, by keyboard alone, in a real browser and with the packaged server. */
+@Timeout(900)
+class ConsoleJourneyIT {
+
+    private static final Path PLACE = Path.of("target", "journey").toAbsolutePath();
+    private static final String INVENTORY = """
+            apiVersion: convoy/v1
+            kind: Inventory
+            fleet: %1$s
+            clusters:
+              - name: %1$s
+                kind: kafka
+                version: 3.9.2
+                labels: {pretend: PT2S, pretend-gate: Has the owner agreed, note: "<script>alert(1)</script>"}
+                datacenters: [{name: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}]
+                target: {strategy: pretend}
+            """;
+
+    private static TestInstance convoy;
+
+    private Browser browser;
+    private Keyboard keys;
+
+    @BeforeAll
+    static void startConvoy() {
+        new DemoPlace(PLACE).forgetServer();
+        convoy = new TestInstance(PLACE, Map.of());
+    }
+
+    @BeforeEach
+    void startBrowser() throws IOException {
+        browser = Browser.start();
+        browser.see(1280, 860, Browser.Colours.LIGHT);
+        keys = new Keyboard(browser);
+    }
+
+    @AfterEach
+    void closeBrowser() {
+        browser.close();
+    }
+
+    @AfterAll
+    static void stopConvoy() {
+        convoy.close();
+    }
+
+    private void open(String path) {
+        browser.open(convoy.client().address(path).toString());
+    }
+
+    @Test
+    void aClusterIsImportedReviewedStartedPausedAnsweredProvenAndReplayed() throws IOException {
+        fromFileToStartedWave("orders");
+        keys.press("Now", "Has the owner agreed");
+
+        keys.control('k').type("pause orders").enter();
+        browser.awaitText("The run stops at its next safe point; nothing is undone");
+        keys.tabTo("Why").type("the owner is away").press("Pause orders", "Resume orders");
+        keys.unfold("Resume orders")
+                .tabTo("Why")
+                .type("the owner is back")
+                .press("Resume orders", "What makes you sure");
+        keys.tabTo("What makes you sure").type("she has written").press("Yes, continue with orders", "Moved");
+
+        keys.press("Replay", "After event 1 of").tabTo("Move through").key("End", 35, "", 0);
+        browser.awaitText("she has written");
+        keys.press("Evidence", "orders").press("orders", "Evidence of orders");
+        keys.press("Audit", "the owner is away");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void withoutJavaScriptOneIsImportedReviewedStartedAndRolledBack() throws IOException {
+        browser.call("Emulation.setScriptExecutionDisabled", Map.of("value", true));
+        fromFileToStartedWave("clicks");
+        awaitState("clicks", "WAITING");
+
+        keys.press("clicks", "<script>alert(1)</script>").press("Follow its run", "Run of clicks");
+        keys.unfold("Roll back clicks").tabTo("Why").type("not tonight").press("Roll back clicks", "undoes its steps");
+
+        awaitState("clicks", "ROLLED_BACK");
+        keys.press("What is proven", "Evidence of clicks");
+    }
+
+    private void fromFileToStartedWave(String cluster) throws IOException {
+        open("/ui/settings");
+        keys.tabTo("File").choose(Files.writeString(PLACE.resolve(cluster + ".yaml"), INVENTORY.formatted(cluster)));
+        keys.press("Show what it would change", "Nothing was stored yet").press("Import it", "Imported");
+        keys.press("Program", "Change it").press("Change it", "The whole program");
+        keys.tabTo("The whole program")
+                .control('a')
+                .type("waves: [{name: %1$s-wave, clusters: [%1$s]}]".formatted(cluster));
+        keys.press("Show what it would do", "What it would do").press("Save the program", "The program was changed");
+        keys.press("Now", "Make a plan").press("Make a plan", "With the chosen clusters");
+        keys.tabTo("Choose " + cluster).key(" ", 32, " ", 0);
+        keys.press("Show what will happen", "Nothing has been done yet").press("Make plans", "Made plans");
+        keys.press("Now", "Review").press("Review", "While it moves");
+        keys.unfold("Comment")
+                .tabTo("Your comment")
+                .type("Who is on call?")
+                .press("Add the comment", "Who is on call?");
+        keys.tabTo("Answer").type("Ann").press("Resolve", "Resolved by");
+        keys.unfold("Approve").press("Approve the plan of " + cluster, "is approved");
+        keys.press("Now", "Start wave").press("Start wave", "Waits for");
+        keys.unfold("Start wave").press("Start wave", "is started");
+    }
+
+    private static void awaitState(String cluster, String state) {
+        await().atMost(Duration.ofMinutes(2))
+                .until(
+                        () -> convoy.client()
+                                .get("/runs?cluster=" + cluster)
+                                .at("/items/0/state")
+                                .asText(),
+                        state::equals);
+    }
+
+    @Test
+    void aPageIsStaleWhileConvoyIsDeadThenCatchesUpAndKeepsWhatWasTypedAndTicked() {
+        imported("ledger");
+        open("/ui/clusters");
+        browser.awaitText("Live");
+        browser.evaluate("document.querySelector('main [name=q]').focus()");
+        keys.type("half a wo").tabTo("Choose ledger").key(" ", 32, " ", 0);
+
+        convoy.kill();
+        try {
+            browser.awaitText("Stale since");
+        } finally {
+            convoy.startAgain();
+        }
+        imported("journal");
+
+        browser.awaitText("journal");
+        browser.awaitText("Live");
+        assertThat(browser.evaluate(
+                                "[document.querySelector('main [name=q]').value, document.activeElement.value, document.activeElement.checked].join()")
+                        .asText())
+                .isEqualTo("half a wo,ledger,true");
+    }
+
+    private static void imported(String cluster) {
+        convoy.client()
+                .postBytes("/inventory/imports", INVENTORY.formatted(cluster).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,75 @@
+package io.convoy.wave.timeline;
+
+import static io.restassured.RestAssured.get;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+
+import io.convoy.PostgresForTests;
+import io.convoy.ProgramCalls;
+import io.convoy.program.decide.LimitUse;
+import io.convoy.wave.PretendedFleet;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+@QuarkusTestResource(PostgresForTests.class)
+class TrendsTest {
+
+    private final Trends trends;
+    private final TrendMonitor monitor;
+    private final PretendedFleet fleet;
+    private final Clock clock;
+
+    TrendsTest(Trends trends, TrendMonitor monitor, PretendedFleet fleet, Clock clock) {
+        this.trends = trends;
+        this.monitor = monitor;
+        this.fleet = fleet;
+        this.clock = clock;
+    }
+
+    @AfterEach
+    void forget() {
+        ProgramCalls.put("{}").then().statusCode(200);
+        trends.note(clock.instant().plus(Duration.ofDays(9)), Optional.empty(), List.of());
+    }
+
+    @Test
+    void pagesCompareTheProgramWithHowItStoodInTheLastWeek() {
+        ProgramCalls.put("limits: {clusters: 2}\nwaves: [{name: trend, clusters: "
+                        + fleet.approved(1, Duration.ofHours(1)) + "}]")
+                .then()
+                .statusCode(200);
+        String limit = get("/api/v1/program/progress/limits").path("items[0].limit");
+        Instant now = clock.instant();
+        Instant lately = now.minus(Duration.ofDays(6));
+        trends.note(
+                now.minus(Duration.ofDays(8)),
+                Optional.of(now.minus(Duration.ofDays(1))),
+                List.of(new LimitUse(limit, 2, 2)));
+        trends.note(lately, Optional.of(now.plus(Duration.ofDays(90))), List.of(new LimitUse(limit, 2, 2)));
+        trends.note(lately, Optional.empty(), List.of(new LimitUse(limit, 1, 2)));
+
+        monitor.note();
+
+        get("/api/v1/program/trend")
+                .then()
+                .body("limits[0].used", equalTo(2))
+                .body(
+                        "ends[0].hour",
+                        equalTo(lately.truncatedTo(ChronoUnit.HOURS).toString()));
+        get("/ui/program").then().body(containsString("full in 1 of 168 hours"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(get("/ui").asString()).containsPattern("Drift</dt><dd>8\\d d[^<]* sooner"));
+    }
+}
