@@ -555,6 +555,7 @@
                 <convoy.programs>1000000</convoy.programs>
                 <convoy.covers>100000</convoy.covers>
                 <convoy.attacks>100</convoy.attacks>
+                <convoy.scale>true</convoy.scale>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -13,6 +13,14 @@ public record StepId(@JsonValue String value) {
         }
     }
 
+    /** As a caller names it; a {@link Refusal} where it is none. */
+    public static StepId parse(String text) {
+        if (text.isBlank()) {
+            throw Refusal.invalidAt("/step", "Name a step by its id, as in 210-rebuild");
+        }
+        return new StepId(text);
+    }
+
     /** Without the number in front, which changes when a step comes in between: {@code replicate-orders}. */
     public String word() {
         return value.replaceFirst("^\\d+-", "");

@@ -20,8 +20,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Requests that used to be answered with 500, or with more than they should be. */
@@ -204,5 +207,38 @@ class HostileRequestsTest {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Test
+    void whatOnlyTheLongAttackFindsIsRefusedInWords() {
+        given().get("/api/v1/program/timeline?from=-999999999-01-01T00:00:00Z")
+                .then()
+                .statusCode(422);
+        given().contentType("application/json")
+                .body("{\"checkpoints\": [null]}")
+                .post("/api/v1/audit/verification")
+                .then()
+                .statusCode(400);
+        given().contentType("application/json")
+                .body("{}")
+                .post("/api/v1/runs/{id}/steps/{step}/confirmation", UUID.randomUUID(), " ")
+                .then()
+                .statusCode(422);
+        ProgramCalls.put("waves:\n  - {name: a}: b").then().statusCode(422).body(not(containsString("snakeyaml")));
+    }
+
+    @Test
+    void aReaderCannotMakeCalendarTokensWithoutEnd() {
+        String reader = TokensForTests.token("collector", "viewer");
+
+        List<String> made = Stream.generate(() -> TokensForTests.with(reader)
+                        .post("/api/v1/calendar/feed")
+                        .<String>path("token"))
+                .limit(11)
+                .toList();
+
+        TokensForTests.with(made.get(0)).get("/api/v1/me").then().statusCode(401);
+        TokensForTests.with(made.get(1)).get("/api/v1/me").then().statusCode(200);
+        TokensForTests.with(reader).get("/api/v1/me").then().statusCode(200);
     }
 }

@@ -21,6 +21,9 @@ final class RawHttp {
     private static final String STREAM = "text/event-stream";
     private static final int MOST_READ = 4 << 20;
 
+    /** An address of its own: whoever guesses tokens is throttled, and other tests shall not be. */
+    private static final String GUESSER = "127.66.0.1";
+
     private RawHttp() {}
 
     /**
@@ -34,7 +37,11 @@ final class RawHttp {
     static Reply send(byte[] request, Duration longest) throws IOException {
         long begin = System.nanoTime();
         ByteArrayOutputStream read = new ByteArrayOutputStream();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), RestAssured.port)) {
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(),
+                RestAssured.port,
+                InetAddress.getByName(isSignIn(request) ? GUESSER : "127.0.0.1"),
+                0)) {
             socket.setSoTimeout((int) longest.toMillis());
             socket.getOutputStream().write(request);
             read(socket.getInputStream(), read);
@@ -47,6 +54,10 @@ final class RawHttp {
                 status.lookingAt() ? Integer.parseInt(status.group(1)) : 0,
                 text,
                 Duration.ofNanos(System.nanoTime() - begin));
+    }
+
+    private static boolean isSignIn(byte[] request) {
+        return new String(request, StandardCharsets.ISO_8859_1).startsWith("POST /sign-in");
     }
 
     private static void read(InputStream answer, ByteArrayOutputStream read) throws IOException {

@@ -1,7 +1,10 @@
 package io.convoy.api.audit;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checkpoints of the audit log, each a line as it was signed. */
-record KnownCheckpoints(@Nullable List<String> checkpoints) {}
+record KnownCheckpoints(
+        @JsonSetter(contentNulls = Nulls.FAIL) @Nullable List<String> checkpoints) {}

@@ -74,20 +74,12 @@ class CommentsResource {
         String revision = Optional.ofNullable(order.revision()).orElse(Plans.LATEST);
         PlanComment comment = comments.add(
                 plans.find(cluster(name), revision),
-                Optional.ofNullable(order.step()).map(CommentsResource::step),
+                Optional.ofNullable(order.step()).map(StepId::parse),
                 order.text(),
                 caller.actor());
         return Response.status(Response.Status.CREATED)
                 .entity(CommentBody.of(comment))
                 .build();
-    }
-
-    private static StepId step(String text) {
-        try {
-            return new StepId(text);
-        } catch (IllegalArgumentException e) {
-            throw Refusal.invalidAt("/step", "'" + text + "' is not the id of a step");
-        }
     }
 
     @PUT

@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,9 @@ import java.util.Optional;
 public class CalendarAddresses {
 
     private static final int YEAR_DAYS = 365;
+
+    /** Every reader may make them, so there must be an end. */
+    private static final int MOST_EACH = 10;
 
     private final Tokens tokens;
     private final CallerIdentity caller;
@@ -33,7 +37,7 @@ public class CalendarAddresses {
     /** Where a calendar program finds the calendar; its token is shown only here. */
     public record Feed(String address, String token, Instant expiresAt) {}
 
-    /** For the caller. */
+    /** For the caller, whose oldest address ends if they have {@value #MOST_EACH} already. */
     public Feed create(UriInfo uri) {
         List<String> roles = caller.grants().scopes(Permission.FLEET_READ).stream()
                 .map(scope -> Role.CALENDAR.word() + "@" + scope)
@@ -41,6 +45,7 @@ public class CalendarAddresses {
         Instant expires = clock.instant().plus(YEAR_DAYS, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
         Token.Issued issued =
                 tokens.create(NewToken.of(caller.actor().person(), roles, Optional.of(expires)), caller.actor());
+        revokeOldest();
         String secret = issued.text().reveal();
         String address = uri.getBaseUriBuilder()
                 .path("/api/v1/calendar/feed.ics")
@@ -48,5 +53,17 @@ public class CalendarAddresses {
                 .build()
                 .toString();
         return new Feed(address, secret, expires);
+    }
+
+    private void revokeOldest() {
+        String person = caller.actor().person();
+        tokens.all().stream()
+                .filter(token -> token.name().equals(person)
+                        && token.createdBy().person().equals(person))
+                .filter(token ->
+                        token.grants().words().stream().allMatch(role -> role.startsWith(Role.CALENDAR.word())))
+                .sorted(Comparator.comparing(Token::createdAt).reversed())
+                .skip(MOST_EACH)
+                .forEach(token -> tokens.revoke(token.id(), caller.actor()));
     }
 }

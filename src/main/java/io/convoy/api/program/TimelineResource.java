@@ -46,7 +46,8 @@ class TimelineResource {
 
     static Instant instant(String name, String text) {
         try {
-            return Instant.parse(text);
+            // Years of other than four digits have a sign, and no calendar reaches as far.
+            return Instant.parse(text.matches("\\d.*") ? text : "");
         } catch (DateTimeParseException e) {
             throw Refusal.invalidAt("", name + " is a time such as 2026-12-18T00:00:00Z");
         }

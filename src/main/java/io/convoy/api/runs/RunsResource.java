@@ -120,7 +120,7 @@ class RunsResource {
     public RunDetail confirm(
             @PathParam("id") String id, @PathParam("step") String step, @Nullable Confirmation confirmation) {
         String comment = confirmation == null || confirmation.comment() == null ? "" : confirmation.comment();
-        orders.confirm(RunId.parse(id), new StepId(step), comment);
+        orders.confirm(RunId.parse(id), StepId.parse(step), comment);
         return get(id);
     }
 }

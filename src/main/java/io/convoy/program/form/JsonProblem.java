@@ -39,4 +39,9 @@ public final class JsonProblem {
                 .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
                 .collect(Collectors.joining());
     }
+
+    /** YAML's parser names its own class where a key is a list or a mapping. */
+    public static String withoutEvents(String message) {
+        return message.replaceFirst("Expected a field name \\(Scalar.*", "a key is a word, not a list or a mapping");
+    }
 }

@@ -71,7 +71,8 @@ final class ProgramMistake {
 
     /** The parser's own words without the excerpts and places between them. */
     private static String syntax(String message) {
-        return message.lines()
+        return JsonProblem.withoutEvents(message)
+                .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith(" "))
                 .collect(Collectors.joining(", ", "This is neither YAML nor JSON: ", ""));
     }

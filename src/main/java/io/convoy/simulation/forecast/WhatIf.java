@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.Refusal;
+import io.convoy.program.form.JsonProblem;
 import io.convoy.program.form.ProgramForm;
 import io.convoy.program.model.Program;
 import java.util.List;
@@ -30,7 +31,9 @@ public final class WhatIf {
             put(tree, path, YAML.readTree(change.substring(sign + 1)), change);
             return ProgramForm.read(tree.toString());
         } catch (JsonProcessingException e) {
-            throw Refusal.invalid("'" + change + "' has no readable value: " + e.getOriginalMessage(), List.of());
+            throw Refusal.invalid(
+                    "'" + change + "' has no readable value: " + JsonProblem.withoutEvents(e.getOriginalMessage()),
+                    List.of());
         }
     }
 

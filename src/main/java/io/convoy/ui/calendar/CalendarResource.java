@@ -68,7 +68,7 @@ class CalendarResource {
 
     private static LocalDate day(@Nullable String text, LocalDate today) {
         try {
-            return text == null ? today : LocalDate.parse(text);
+            return text == null || !text.matches("\\d{4}-.*") ? today : LocalDate.parse(text);
         } catch (DateTimeException e) {
             return today;
         }

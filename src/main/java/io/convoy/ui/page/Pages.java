@@ -2,7 +2,6 @@ package io.convoy.ui.page;
 
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.base.Refusal;
-import io.convoy.base.StepId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -51,15 +50,6 @@ public class Pages {
             throw Refusal.invalidAt("/reason", "Say why: the reason is kept in the audit record");
         }
         return text;
-    }
-
-    /** The step that a form names. */
-    public static StepId step(String text) {
-        try {
-            return new StepId(text);
-        } catch (IllegalArgumentException e) {
-            throw Refusal.invalidAt("/step", "'" + text + "' is not the id of a step: load the page again");
-        }
     }
 
     /** Of the page that is asked for. */

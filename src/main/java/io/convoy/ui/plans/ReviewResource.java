@@ -80,7 +80,7 @@ class ReviewResource {
             @FormParam("step") @Nullable String step,
             @FormParam("text") @Nullable String text) {
         Optional<StepId> about =
-                Optional.ofNullable(step).filter(id -> !id.isBlank()).map(Pages::step);
+                Optional.ofNullable(step).filter(id -> !id.isBlank()).map(StepId::parse);
         comments.add(plans.find(name, revision), about, text == null ? "" : text, caller.actor());
         return back(name, revision, about.map(StepId::value).orElse("comments"), "Your comment was added");
     }

@@ -30,8 +30,6 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.TEXT_HTML)
 class WaveResource {
 
-    private static final int LISTED = 200;
-
     private final Pages pages;
     private final SeenTimeline timelines;
     private final WaveOrders orders;
@@ -42,10 +40,9 @@ class WaveResource {
         this.orders = orders;
     }
 
-    /** @param clusters the first of them */
+    /** Its clusters, and what can be done with it. */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record WavePage(PageView page, WaveRow wave, List<WaveRow.ClusterRow> clusters, List<WaveAct> acts)
-            implements TemplateInstance {}
+    record WavePage(PageView page, WaveRow wave, List<WaveAct> acts) implements TemplateInstance {}
 
     @GET
     @Needs(value = Permission.FLEET_READ, anywhere = true)
@@ -57,8 +54,7 @@ class WaveResource {
                 .findFirst()
                 .orElseThrow(
                         () -> Refusal.notFound("The program has no wave '" + name + "': the page Program lists them"));
-        WaveRow row = new WaveRow(wave, true);
-        return new WavePage(page, row, row.clusters().stream().limit(LISTED).toList(), WaveAct.of(wave));
+        return new WavePage(page, new WaveRow(wave, true), WaveAct.of(wave));
     }
 
     @POST

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 record WaveRow(Wave wave, boolean open) {
 
+    private static final int LISTED = 200;
+
     /** The same of a cluster. */
     record ClusterRow(Bar bar) {
 
@@ -75,7 +77,14 @@ record WaveRow(Wave wave, boolean open) {
         return wave.end().latest().orElse(null);
     }
 
+    /** Whether it has more clusters than a page lists. */
+    public boolean isCut() {
+        return open && all() > LISTED;
+    }
+
     public List<ClusterRow> clusters() {
-        return open ? wave.clusters().stream().map(ClusterRow::new).toList() : List.of();
+        return open
+                ? wave.clusters().stream().limit(LISTED).map(ClusterRow::new).toList()
+                : List.of();
     }
 }

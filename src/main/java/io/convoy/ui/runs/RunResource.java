@@ -4,6 +4,7 @@ import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
 import io.convoy.api.runs.RunOrders;
 import io.convoy.base.RunId;
+import io.convoy.base.StepId;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
@@ -129,7 +130,7 @@ class RunResource {
             @PathParam("id") String id,
             @FormParam("step") @Nullable String step,
             @FormParam("reason") @Nullable String reason) {
-        orders.confirm(RunId.parse(id), Pages.step(step == null ? "" : step), Pages.reason(reason));
+        orders.confirm(RunId.parse(id), StepId.parse(step == null ? "" : step), Pages.reason(reason));
         return next(id, "Your answer was recorded");
     }
 

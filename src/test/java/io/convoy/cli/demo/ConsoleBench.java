@@ -110,7 +110,7 @@ class ConsoleBench {
         long[] millis = new long[100];
         int bytes = 0;
         // Those before the first one warm the server up.
-        for (int turn = -20; turn < millis.length; turn++) {
+        for (int turn = -40; turn < millis.length; turn++) {
             long begin = System.nanoTime();
             HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
             millis[Math.max(0, turn)] = (System.nanoTime() - begin) / 1_000_000;

@@ -20,7 +20,7 @@ class LongPollBench {
 
     private static final Path PLACE = Path.of("target", "bench").toAbsolutePath();
     private static final int JOBS = Integer.getInteger("bench.jobs", 10_000);
-    private static final int ROUNDS = Integer.getInteger("bench.rounds", 6);
+    private static final int ROUNDS = Integer.getInteger("bench.rounds", 12);
 
     /** As if another instance had seen a change. */
     private static final String CHANGE = "update cluster_status set version = version + 1 where cluster = 'polled'";

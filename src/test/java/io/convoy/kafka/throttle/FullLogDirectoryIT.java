@@ -1,0 +1,121 @@
+package io.convoy.kafka.throttle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.convoy.base.ByteSize;
+import io.convoy.execution.run.Outcome;
+import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.Replicas;
+import io.convoy.kafka.partitions.MovePartitionsHandler;
+import io.convoy.lab.kafkaclients.TopicLoader;
+import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.nodes.KafkaLayout;
+import io.convoy.lab.nodes.LabCluster;
+import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.nodes.TestLab;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The disk of a real broker fills while a partition is copied to it. It is a small file system of its own, which only root may mount. */
+@Tag("nightly")
+@Timeout(900)
+class FullLogDirectoryIT {
+
+    private static final Path DISK = Path.of("target", "small-disk").toAbsolutePath();
+    private static final KafkaLayout OLD = KafkaLayout.first("narrow", "old", "127.34.1", 1)
+            .withSettings(Map.of(
+                    "default.replication.factor",
+                    "1",
+                    "min.insync.replicas",
+                    "1",
+                    "replication.quota.window.num",
+                    "2"));
+    private static final KafkaLayout NEW = OLD.beside("new", "127.34.2", 1)
+            .withSettings(Map.of("log.dirs", DISK.resolve("log").toString()));
+    private static final MovePartitions THERE =
+            new MovePartitions(List.of(1), List.of(101), true, 1, Optional.of(1L << 20));
+
+    private final List<LabNode> nodes = new ArrayList<>();
+
+    @BeforeEach
+    void startBothSides() throws Exception {
+        TestLab.rest();
+        run(
+                "mount",
+                "-t",
+                "tmpfs",
+                "-o",
+                "size=2g",
+                "tmpfs",
+                Files.createDirectories(DISK).toString());
+        start(OLD);
+        TopicLoader.load(OLD.bootstrapServers(), new TopicOrder("load", 1, 1, ByteSize.parse("40MiB")));
+        start(NEW);
+    }
+
+    private void start(KafkaLayout layout) {
+        LabCluster cluster = TestLab.lab().kafka(layout.cluster(), layout.orders());
+        nodes.addAll(cluster.nodes());
+        cluster.start();
+    }
+
+    @AfterEach
+    void endEverything() throws Exception {
+        nodes.forEach(LabNode::retire);
+        run("umount", "--lazy", DISK.toString());
+    }
+
+    @Test
+    void theCopyIsCancelledBeforeTheBrokerDiesAndGoesOnWhenThereIsRoom() throws Exception {
+        Path ballast = DISK.resolve("ballast");
+        try (KafkaRig rig = new KafkaRig(OLD, NEW)) {
+            MovePartitionsHandler mover = rig.mover();
+            rig.until(mover, THERE, outcome -> !replicas(rig).adding().isEmpty());
+
+            run(
+                    "fallocate",
+                    "-l",
+                    String.valueOf(Files.getFileStore(DISK).getUsableSpace() - (30L << 20)),
+                    ballast.toString());
+
+            assertThat(rig.goOn(mover, THERE, outcome -> !(outcome instanceof Outcome.Waiting))
+                            .toString())
+                    .contains("Almost no space is left", "broker 101");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> replicas(rig).adding().isEmpty());
+            assertThat(replicas(rig).present()).containsExactly(new BrokerId(1));
+
+            Files.delete(ballast);
+
+            rig.goOn(mover, THERE, Outcome.Done.class::isInstance);
+            assertThat(replicas(rig).present()).containsExactly(new BrokerId(101));
+        }
+    }
+
+    private static Replicas replicas(KafkaRig rig) {
+        return rig.look().partitions().get(0).replicas();
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor())
+                .as("%s (this test needs root): %s", command[0], said)
+                .isZero();
+    }
+}
