@@ -11,6 +11,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** What the clients of clusters in runs have felt: a sample a minute for the last day, one in ten minutes before. */
 @ApplicationScoped
@@ -46,9 +49,9 @@ public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.K
     /** Runs that go on and have no sample of this minute, whichever Convoy takes them. */
     @Transactional
     List<Run> due(Instant minute) {
+        Set<UUID> sampled = list("at", minute).stream().map(row -> row.run).collect(Collectors.toSet());
         return runs.activeRuns().stream()
-                .filter(run -> findByIdOptional(new LatencyRow.Key(run.id().value(), minute))
-                        .isEmpty())
+                .filter(run -> !sampled.contains(run.id().value()))
                 .toList();
     }
 

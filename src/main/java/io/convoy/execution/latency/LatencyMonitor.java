@@ -17,16 +17,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Asks the clusters in runs every minute what their clients feel. */
+/** Asks the clusters in runs every minute what their clients feel; less often where more than 48 move. */
 @ApplicationScoped
 class LatencyMonitor {
 
     private static final Logger LOG = Logger.getLogger(LatencyMonitor.class);
     private static final Duration WHOLE = Duration.ofDays(1);
 
+    /** They take threads that answer requests otherwise, and a silent cluster keeps one for long. */
+    private static final int AT_ONCE = 8;
+
+    private final LatencyTurns turns = new LatencyTurns();
     private final List<LatencyProbe> probes;
     private final Latencies latencies;
     private final InventoryStore inventory;
@@ -46,10 +53,12 @@ class LatencyMonitor {
         this.clock = clock;
     }
 
-    @Scheduled(identity = "client-latencies", every = "20s", concurrentExecution = ConcurrentExecution.SKIP)
+    @Scheduled(identity = "client-latencies", every = "10s", concurrentExecution = ConcurrentExecution.SKIP)
     void begin() {
         Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
-        latencies.due(minute).forEach(run -> tasks.begin(run.id(), () -> sample(run, minute)));
+        Map<RunId, Run> due = latencies.due(minute).stream().collect(Collectors.toMap(Run::id, run -> run));
+        turns.next(due.keySet(), minute, AT_ONCE - tasks.underWay().size())
+                .forEach(run -> tasks.begin(run, () -> sample(Objects.requireNonNull(due.get(run)), minute)));
     }
 
     private void sample(Run run, Instant minute) {

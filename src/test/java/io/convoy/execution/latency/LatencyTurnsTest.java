@@ -1,0 +1,24 @@
+package io.convoy.execution.latency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.base.RunId;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LatencyTurnsTest {
+
+    private static final Instant NOON = Instant.parse("2026-12-18T12:00:00Z");
+
+    private final LatencyTurns turns = new LatencyTurns();
+    private final List<RunId> runs = Stream.generate(RunId::random).limit(3).toList();
+
+    @Test
+    void silentClustersAreAskedOnceAMinuteAndKeepNoOtherFromItsTurn() {
+        assertThat(turns.next(runs, NOON, 2)).isEqualTo(runs.subList(0, 2));
+        assertThat(turns.next(runs.subList(0, 2), NOON, 2)).isEmpty();
+        assertThat(turns.next(runs, NOON.plusSeconds(60), 2)).containsExactly(runs.get(2), runs.get(0));
+    }
+}
