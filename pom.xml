@@ -49,6 +49,7 @@
     <nullaway.version>0.12.10</nullaway.version>
     <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</tests.jvm>
+    <argLine/>
   </properties>
 
   <dependencyManagement>
@@ -473,7 +474,7 @@
                 <configuration>
                   <excludedGroups>io.quarkus.test.junit.QuarkusTest</excludedGroups>
                   <forkCount>2</forkCount>
-                  <argLine>${tests.jvm}</argLine>
+                  <argLine>@{argLine} ${tests.jvm}</argLine>
                 </configuration>
               </execution>
               <execution>
@@ -484,7 +485,7 @@
                 </goals>
                 <configuration>
                   <groups>io.quarkus.test.junit.QuarkusTest</groups>
-                  <argLine>${tests.jvm}</argLine>
+                  <argLine>@{argLine} ${tests.jvm}</argLine>
                 </configuration>
               </execution>
             </executions>
@@ -505,7 +506,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <argLine>${tests.jvm}</argLine>
+              <argLine>@{argLine} ${tests.jvm}</argLine>
             </configuration>
           </plugin>
         </plugins>

@@ -7,6 +7,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.Replicas;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.lab.kafkaclients.TopicLoader;
@@ -40,6 +41,14 @@ class FullLogDirectoryIT {
     private static final KafkaLayout OLD = KafkaLayout.first("narrow", "old", "127.34.1", 1)
             .withSettings(Map.of(
                     "default.replication.factor",
+                    "1",
+                    "transaction.state.log.replication.factor",
+                    "1",
+                    "transaction.state.log.min.isr",
+                    "1",
+                    "transaction.state.log.num.partitions",
+                    "1",
+                    "offsets.topic.replication.factor",
                     "1",
                     "min.insync.replicas",
                     "1",
@@ -108,7 +117,11 @@ class FullLogDirectoryIT {
     }
 
     private static Replicas replicas(KafkaRig rig) {
-        return rig.look().partitions().get(0).replicas();
+        return rig.look().partitions().stream()
+                .filter(partition -> partition.id().equals(new PartitionId("load-1", 0)))
+                .findFirst()
+                .orElseThrow()
+                .replicas();
     }
 
     private static void run(String... command) throws IOException, InterruptedException {

@@ -3,7 +3,6 @@ package org.apache.kafka.common.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +36,6 @@ class AnswerMemoryTest {
         memory.release(givenUp);
 
         assertThat(memory.availableMemory()).isGreaterThan(9L * MIB);
-        Reference.reachabilityFence(List.of(read, givenUp));
+        assertThat(List.of(read, givenUp)).as("not merely collected").allMatch(one -> one.capacity() == 4 * MIB);
     }
 }
