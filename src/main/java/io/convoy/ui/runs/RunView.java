@@ -71,7 +71,8 @@ record RunView(
         Optional<Step> step =
                 back ? at.planned().undo().step() : Optional.of(at.planned().apply());
         return step.filter(Step::asksPerson)
-                .filter(asking -> run.state() instanceof RunState.Waiting)
+                // Also during each look at the step, or the form would vanish under whoever is writing in it.
+                .filter(asking -> run.state().isDriven())
                 .map(asking -> new Question(
                         at.planned().id().value(),
                         at.planned().title(),
