@@ -58,19 +58,17 @@ public record CredentialsRoute(List<AddressRange> ranges) {
                 .toList();
         return owners.isEmpty() || owners.stream().anyMatch(owner -> isOf(owner, address.host()))
                 ? objectionToNew(address.host())
-                : objectionToBound(address.host());
+                : objectionToFurther(address.host());
     }
 
     /** Why credentials that no cluster has yet are not sent to a host. */
-    Optional<String> objectionToNew(String host) {
+    private Optional<String> objectionToNew(String host) {
         return new CredentialsRoute(ranges.isEmpty() ? PRIVATE : ranges).objection(host);
     }
 
-    /** Why those of known clusters are not sent to one more host. */
-    Optional<String> objectionToBound(String host) {
-        return ranges.isEmpty()
-                ? Optional.of("These credentials belong to other addresses and are not sent to " + host + REMEDY)
-                : objection(host);
+    /** Why credentials are not sent to a host that no administrator has named for them. */
+    Optional<String> objectionToFurther(String host) {
+        return ranges.isEmpty() ? Optional.of("These credentials are not sent to " + host + REMEDY) : objection(host);
     }
 
     /** Whether the host leads to a cloud's metadata service, or its like. */

@@ -27,7 +27,7 @@ public class ImportedLogins {
     }
 
     /**
-     * Refuses a file that has a new way for a login, unless it leads where logins of that kind may go.
+     * Refuses a file that has a new way for a login, unless it leads into the ranges that an administrator has named.
      *
      * @param approved whether a plan of a cluster was ever approved: Convoy then logs in there as its own superuser, too
      */
@@ -41,15 +41,11 @@ public class ImportedLogins {
     static Optional<Refusal> check(
             Fleet imported, List<Cluster> known, CredentialsRoute route, Predicate<ClusterName> approved) {
         Set<LoginWay> agreed = known.stream().flatMap(LoginWay::of).collect(Collectors.toSet());
-        Set<String> used = agreed.stream().map(LoginWay::login).collect(Collectors.toSet());
         return imported.clusters().stream()
                 .flatMap(cluster -> LoginWay.of(cluster)
                         .filter(way -> !agreed.contains(way))
                         .filter(way -> !way.isOfSuperuser() || approved.test(cluster.name()))
-                        .flatMap(way -> (way.isNamed() && !used.contains(way.login())
-                                        ? route.objectionToNew(way.host())
-                                        : route.objectionToBound(way.host()))
-                                .stream())
+                        .flatMap(way -> route.objectionToFurther(way.host()).stream())
                         .map(objection -> refusal(cluster, objection)))
                 .findFirst();
     }

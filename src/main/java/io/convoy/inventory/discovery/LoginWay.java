@@ -44,10 +44,6 @@ record LoginWay(String login, String host) {
         return login.startsWith(SUPERUSER);
     }
 
-    boolean isNamed() {
-        return !isOfSuperuser() && !login.startsWith(KUBERNETES);
-    }
-
     private static Stream<String> logins(Access access) {
         return Stream.concat(
                 access.logins().map(SecretReference::value),

@@ -69,6 +69,9 @@ class CredentialsRouteTest {
         Fleet foreign = new Fleet("x", List.of(withCredentials("203.0.113.9")));
 
         assertThat(ImportedLogins.check(same, List.of(), usual, cluster -> false))
+                .isPresent();
+        CredentialsRoute named = new CredentialsRoute(List.of(AddressRange.parse("10.2.0.0/16")));
+        assertThat(ImportedLogins.check(moved, List.of(orders), named, cluster -> false))
                 .isEmpty();
         assertThat(ImportedLogins.check(same, List.of(orders), usual, cluster -> false))
                 .isEmpty();
