@@ -1,5 +1,6 @@
 package io.convoy.cassandra.watch;
 
+import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
@@ -42,14 +43,28 @@ final class ExpectedKeyspaces {
         }
     }
 
-    /** An operator does to Cassandra's own keyspaces what the plan does, only earlier. */
+    /** An operator does to Cassandra's own keyspaces what the plan does, only earlier, and one datacenter after the other. */
     private void expectItsOperator(ChangePlan plan) {
+        List<String> coming = plan.steps().stream()
+                .map(PlannedStep::apply)
+                .filter(JoinDatacenter.class::isInstance)
+                .map(join -> ((JoinDatacenter) join).datacenter())
+                .toList();
         plan.steps().stream()
                 .map(PlannedStep::apply)
                 .filter(SetReplication.class::isInstance)
                 .map(SetReplication.class::cast)
                 .filter(set -> set.keyspace().startsWith("system_"))
-                .forEach(set -> also(set.keyspace(), words(set)));
+                .forEach(set -> stages(set.replication(), coming).forEach(stage -> also(set.keyspace(), stage.toString())));
+    }
+
+    /** With any of the new datacenters still missing: the operator chooses their order. */
+    private static Set<Replication> stages(Replication whole, List<String> coming) {
+        Set<Replication> stages = new LinkedHashSet<>(Set.of(whole));
+        if (!coming.containsAll(whole.factors().keySet())) {
+            coming.forEach(datacenter -> List.copyOf(stages).forEach(stage -> stages.add(stage.without(datacenter))));
+        }
+        return stages;
     }
 
     List<Difference> differences(Map<String, Replication> found) {

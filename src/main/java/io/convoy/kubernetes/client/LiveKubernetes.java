@@ -160,7 +160,7 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
                 ? e.getStatus().getMessage()
                 : rootCause(e);
         return switch (e.getCode()) {
-            case 0 -> new KubernetesTrouble("Kubernetes (" + called + ") does not answer: " + said, false);
+            case -1, 0 -> new KubernetesTrouble("Kubernetes (" + called + ") does not answer: " + said, false);
             case 401 ->
                 new KubernetesTrouble(
                         "Kubernetes (" + called + ") does not accept Convoy's login: renew the token of its kubeconfig",

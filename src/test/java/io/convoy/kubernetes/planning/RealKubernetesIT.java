@@ -2,6 +2,7 @@ package io.convoy.kubernetes.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.ByteSize;
 import io.convoy.base.RunId;
+import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
@@ -17,6 +19,7 @@ import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.KubernetesTrouble;
 import io.convoy.kubernetes.client.LiveSides;
+import io.convoy.kubernetes.client.PatientLook;
 import io.convoy.kubernetes.client.Sides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
@@ -31,12 +34,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -183,5 +188,18 @@ class RealKubernetesIT {
         assertThat(pauses.pause(old, OPERATOR, run, orders.name()).reached()).isTrue();
 
         assertThat(pauses.resume(old, OPERATOR, run).words()).contains("has 2 replicas again");
+    }
+
+    @Test
+    void aStepWaitsForAnApiServerThatIsAwayAndGoesOnWhenItIsBack() {
+        Supplier<Outcome> step = () -> PatientLook.patiently(() -> Outcome.done(
+                Sides.of(orders, clusters).old().cluster().orElseThrow().name()));
+
+        lab.oldCluster().stop();
+        Outcome meanwhile = step.get();
+        lab.oldCluster().start();
+
+        assertThat(meanwhile).isInstanceOf(Outcome.Waiting.class);
+        await().atMost(Duration.ofMinutes(2)).until(step::get, Outcome.Done.class::isInstance);
     }
 }
