@@ -1,5 +1,6 @@
 package io.convoy.kafka.clients;
 
+import java.util.Collections;
 import io.convoy.base.DurationWords;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
@@ -29,6 +30,7 @@ public class LeaveClientsHandler implements StepHandler<LeaveClients, ClientWatc
 
     private static final Duration SOON = Duration.ofSeconds(4);
     private static final int LOOKS_AT_PRODUCERS = 3;
+    private static final int LOOKS_WHILE_QUIET = 10;
     private static final int NAMED = 20;
 
     private final KafkaConnections links;
@@ -91,7 +93,7 @@ public class LeaveClientsHandler implements StepHandler<LeaveClients, ClientWatc
                             + DurationWords.moment(watch.times().begun())
                             + " all have restarted or stopped, and no producer of that time has written since");
         }
-        return Outcome.waiting(words(step, watch, unknown), SOON);
+        return Outcome.waiting(words(step, watch, unknown), Collections.min(List.of(SOON, step.quiet().dividedBy(LOOKS_WHILE_QUIET).plusMillis(100))));
     }
 
     private static String words(LeaveClients step, ClientWatch watch, List<String> unknown) {
