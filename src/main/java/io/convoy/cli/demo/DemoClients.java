@@ -25,7 +25,8 @@ final class DemoClients implements DemoUsers {
     /** As many writes, and as many reads: enough to notice every gap, and few enough for two cores that run eight servers. */
     private static final int REQUESTS_PER_SECOND = 15;
 
-    private static final Duration BETWEEN_DROPS = Duration.ofSeconds(5);
+    /** Each drop has every node flush every table. */
+    private static final Duration BETWEEN_DROPS = Duration.ofSeconds(12);
 
     private final CassandraWitness witness;
     private final TableDropper dropper;

@@ -37,7 +37,9 @@ final class DemoServer implements AutoCloseable {
                         "-XX:+UseSerialGC",
                         // It shares its cores with the servers that it moves, and lives for minutes. Benchmarks want 4.
                         "-XX:TieredStopAtLevel=" + Integer.getInteger("convoy.demo.compiler", 1),
-                        "-Xmx384m",
+                        "-XX:MetaspaceSize=192m",
+"-Xms192m",
+"-Xmx384m",
                         "-Dconvoy.lab.directory=" + place.lab(),
                         "-jar",
                         jar().toString(),

@@ -1,5 +1,6 @@
 package io.convoy.cli.demo;
 
+import io.convoy.lab.nodes.LabCluster;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ConvoyClient;
@@ -71,6 +72,7 @@ public final class DemoShop implements DemoCluster {
 
     @Override
     public void start() {
+        lab.directory().configure(CLUSTER, LabCluster.NEVER_KILLED);
         K8ssandraLab started = K8ssandraLab.start(directory, lab);
         kubernetes = started;
         started.createSecret(CLUSTER, LabAccounts.operator(List.of(), OLD));

@@ -39,6 +39,7 @@ public final class DemoSource implements DemoCluster {
 
     @Override
     public void start() {
+        lab.directory().configure(CLUSTER, LabCluster.NEVER_KILLED);
         LabCluster cluster = lab.cassandra(CLUSTER, orders());
         cluster.start();
         LabAccounts.create(cluster, OLD);

@@ -1,5 +1,6 @@
 package io.convoy.lab.cassandraclients;
 
+import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
@@ -27,7 +28,7 @@ public final class TableDropper implements AutoCloseable {
 
     private static final int ROWS = 20;
     private static final int TABLES_AT_ONCE = 3;
-    private static final int AGREEMENT_LOOKS = 6;
+    private static final Duration LONGEST_AGREEMENT = Duration.ofSeconds(30);
 
     private final SwitchableClient<CqlSession> client;
     private final DropPermission permission;
@@ -130,13 +131,20 @@ public final class TableDropper implements AutoCloseable {
         }
     }
 
-    /** The driver waits for it once, and not for long; a node that learns of the table later refuses its rows. */
+    /** A node that learns of the table later refuses its rows. The driver asks only one, which may not have heard of it either. */
     private void awaitAgreement() {
-        for (int look = 0; look < AGREEMENT_LOOKS; look++) {
-            if (client.use(CqlSession::checkSchemaAgreement)) {
-                return;
-            }
-        }
+        Pause.until(LONGEST_AGREEMENT, () -> client.use(TableDropper::agree));
+    }
+
+    private static boolean agree(CqlSession session) {
+        SimpleStatement version = SimpleStatement.newInstance("SELECT schema_version FROM system.local WHERE key = 'local'");
+        return session.getMetadata().getNodes().values().stream()
+                        .filter(node -> node.getDistance() == NodeDistance.LOCAL && node.getOpenConnections() > 0)
+                        .flatMap(node -> session.execute(version.setNode(node)).all().stream())
+                        .map(row -> row.getUuid(0))
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     private void dropOldest() {

@@ -1,5 +1,6 @@
 package io.convoy.lab.nodes;
 
+import java.util.Map;
 import io.convoy.base.ClusterName;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
@@ -15,6 +16,12 @@ public final class LabCluster {
 
     /** The Cassandra that labs run where nothing else is asked for. */
     public static final String USUAL_VERSION = "5.0.9";
+
+    /**
+     * For Cassandra nodes that are never killed: they do not flush a dozen tables at each change of the schema, which is most of what
+     * a small node does.
+     */
+    public static final Map<String, String> NEVER_KILLED = Map.of("-Dcassandra.test.flush_local_schema_changes", "false");
 
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
 

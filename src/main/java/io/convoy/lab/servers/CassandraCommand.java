@@ -90,7 +90,7 @@ final class CassandraCommand {
     private static List<String> agents(ServerSoftware software) {
         return software.jars().jars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("jamm-0.3"))
-                .map(jar -> "-javaagent:" + jar)
+                .flatMap(jar -> Stream.of("-javaagent:" + jar, "-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"))
                 .toList();
     }
 
@@ -101,7 +101,8 @@ final class CassandraCommand {
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:ErrorFile=" + directory.logs().resolve("hs_err_%p.log"),
-                "-Xms64m",
+                "-XX:MetaspaceSize=128m",
+                "-Xms192m",
                 "-Xmx256m");
     }
 
@@ -125,6 +126,14 @@ final class CassandraCommand {
                 "cassandra.gossip_quarantine_delay_ms=20000",
                 "cassandra.superuser_setup_delay_ms=0",
                 "cassandra.consistent.rangemovement=false",
+                // Three seconds of each start, to learn the size of a row to the byte.
+                "cassandra.memtable_row_overhead_computation_step=100",
+                // A thread reads the clock so often; every 2 ms if unset.
+                "cassandra.approximate_time_precision_ms=50",
+                // A tenth of a second for each connection if unset.
+                "cassandra.auth_bcrypt_gensalt_log2_rounds=4",
+                // Processes are killed here, but the machine does not lose power.
+                "cassandra.skip_sync=true",
                 "cassandra.shutdown_announce_in_ms=100",
                 "cassandra.batchlog.replay_timeout_in_ms=1000");
         Stream<String> given = node.settings().entrySet().stream()

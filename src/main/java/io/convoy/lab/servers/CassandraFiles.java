@@ -34,7 +34,7 @@ record CassandraFiles(NodeDirectory directory) {
             <configuration>
               <appender name="FILE" class="ch.qos.logback.core.FileAppender">
                 <file>%s</file>
-                <encoder><pattern>%%-5level [%%thread] %%date{ISO8601} %%F:%%L - %%msg%%n</pattern></encoder>
+                <encoder><pattern>%%-5level [%%thread] %%date{ISO8601} %%logger{0} - %%msg%%n</pattern></encoder>
               </appender>
               <root level="INFO"><appender-ref ref="FILE"/></root>
               <logger name="com.thinkaurelius.thrift" level="ERROR"/>

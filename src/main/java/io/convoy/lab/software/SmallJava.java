@@ -13,7 +13,8 @@ public final class SmallJava {
 
     public static List<String> options(NodeDirectory directory, int heapMebibytes) {
         return List.of(
-                "-Xms32m",
+                "-Xms" + heapMebibytes / 2 + "m",
+"-XX:MetaspaceSize=96m",
                 "-Xmx" + heapMebibytes + "m",
                 "-Xss512k",
                 "-XX:+UseSerialGC",

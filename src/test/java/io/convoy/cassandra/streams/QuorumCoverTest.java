@@ -1,5 +1,6 @@
 package io.convoy.cassandra.streams;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
@@ -172,7 +173,7 @@ class QuorumCoverTest {
         assertThat(reads.get(open)).doesNotContain(itsSource);
     }
 
-    /** Each write set of quorum size, each read set of quorum size, one by one: slower and simpler than the product's rule. */
+    /** For each write set of quorum size, those that lack it are no quorum: slower and simpler than the product's rule. */
     private static void check(
             QuorumCover cover, Map<String, Set<String>> reads, Map<String, Set<String>> done, Set<String> up) {
         assertThat(reads.keySet()).containsExactlyInAnyOrderElementsOf(cover.targets());
@@ -184,12 +185,9 @@ class QuorumCoverTest {
                                     .contains(source));
         });
         for (Set<String> written : subsets(cover.sources(), QuorumCover.quorum(cover.sourceFactor()))) {
-            for (Set<String> read : subsets(cover.targets(), QuorumCover.quorum(cover.targetFactor()))) {
-                assertThat(read)
-                        .as("a read by %s of a write on %s with %s", read, written, reads)
-                        .anyMatch(target -> java.util.Objects.requireNonNull(reads.get(target)).stream()
-                                .anyMatch(written::contains));
-            }
+            assertThat(reads.values().stream().filter(sources -> Collections.disjoint(sources, written)))
+                    .as("new replicas that lack a write on %s with %s", written, reads)
+                    .hasSizeLessThan(QuorumCover.quorum(cover.targetFactor()));
         }
     }
 

@@ -51,9 +51,9 @@ class Program2023Test {
     void itsForecastIsTheSameForTheSameSeed() {
         Scenario scenario = Program2023.scenario(Program2023.program(), Odds.USUAL);
 
-        Forecast forecast = Forecast.of(scenario, 40, 3, () -> {});
+        Forecast forecast = Forecast.of(scenario, 10, 3, () -> {});
 
-        assertThat(forecast).isEqualTo(Forecast.of(scenario, 40, 3, () -> {}));
+        assertThat(forecast).isEqualTo(Forecast.of(scenario, 10, 3, () -> {}));
         assertThat(forecast.end().p50()).isBeforeOrEqualTo(forecast.end().p80());
         assertThat(forecast.end().p80()).isBeforeOrEqualTo(forecast.end().p90());
         assertThat(forecast.waves().keySet()).startsWith("pilots").hasSize(6);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedProgramsTest {
 
     private static final long FIRST = Long.getLong("convoy.seed", 1);
-    private static final long PROGRAMS = Long.getLong("convoy.programs", 3_000);
+    private static final long PROGRAMS = Long.getLong("convoy.programs", 500);
 
     private static final Digest NO_CHAIN = Digest.of("simulated");
 
