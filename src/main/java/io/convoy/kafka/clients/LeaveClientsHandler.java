@@ -1,6 +1,5 @@
 package io.convoy.kafka.clients;
 
-import java.util.Collections;
 import io.convoy.base.DurationWords;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
@@ -12,6 +11,7 @@ import io.convoy.plan.model.KafkaStep.LeaveClients;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,7 +93,10 @@ public class LeaveClientsHandler implements StepHandler<LeaveClients, ClientWatc
                             + DurationWords.moment(watch.times().begun())
                             + " all have restarted or stopped, and no producer of that time has written since");
         }
-        return Outcome.waiting(words(step, watch, unknown), Collections.min(List.of(SOON, step.quiet().dividedBy(LOOKS_WHILE_QUIET).plusMillis(100))));
+        return Outcome.waiting(
+                words(step, watch, unknown),
+                Collections.min(
+                        List.of(SOON, step.quiet().dividedBy(LOOKS_WHILE_QUIET).plusMillis(100))));
     }
 
     private static String words(LeaveClients step, ClientWatch watch, List<String> unknown) {

@@ -21,6 +21,8 @@ import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One look at partitions that move: begins what is next, watches what is under way, and waits where nothing may begin. */
 record ReassignmentRound(
@@ -81,7 +83,7 @@ record ReassignmentRound(
         }
         Progress told = hindrance.map(progress::with).orElse(progress);
         Optional<Tended> tended =
-                kept(throttling.tendOn(site(), step.throttleBytesPerSecond(), known().pulse(), context.now()));
+                kept(throttling.tendOn(siteAfter(next), step.throttleBytesPerSecond(), known().pulse(), context.now()));
         return told(told, tended, elects ? SOON : IN_A_MOMENT);
     }
 
@@ -126,6 +128,14 @@ record ReassignmentRound(
 
     private MoveMemory known() {
         return memory.known().orElse(MoveMemory.NOTHING);
+    }
+
+    private ThrottleSite siteAfter(List<ReassignmentOperation> begun) {
+        Set<String> topics = begun.stream()
+                .flatMap(operation -> operation.partitions().stream())
+                .map(PartitionId::topic)
+                .collect(Collectors.toSet());
+        return new ThrottleSite(context.cluster().name(), live, view, topics);
     }
 
     private ThrottleSite site() {

@@ -37,7 +37,7 @@ final class WatchedMove {
     WatchedMove(
             MovePartitions step, ReassignmentRequest request, ReassignmentPlan plan, KafkaView view, Duration took) {
         this.step = step;
-        this.request = request;
+        this.request = new ReassignmentRequest(List.of(), request.sides(), plan.settled(), request.options());
         this.moves = new RollingMoves(plan);
         this.progress = MovingProgress.of(view, step);
         this.view = view;

@@ -93,10 +93,11 @@ public record ThrottleLists(
     }
 
     private static List<BrokerId> copying(PartitionState state, Assignment batch) {
-        List<BrokerId> present = state.replicas().present();
-        return batch.of(state.id()).orElse(List.of()).stream()
-                .filter(broker -> !present.contains(broker))
-                .toList();
+        return batch.of(state.id())
+                .map(wanted -> wanted.stream()
+                        .filter(broker -> !state.replicas().present().contains(broker))
+                        .toList())
+                .orElse(List.of());
     }
 
     private static void add(Map<String, TreeSet<Entry>> lists, PartitionId partition, BrokerId broker) {

@@ -3,6 +3,25 @@ package io.convoy.kafka.throttle;
 import io.convoy.base.ClusterName;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.KafkaView;
+import java.util.HashSet;
+import java.util.Set;
 
-/** A running cluster as somebody who sees to its throttle finds it. */
-public record ThrottleSite(ClusterName cluster, LiveCluster live, KafkaView view) {}
+/**
+ * A cluster on which throttles are set and removed, as it was just seen.
+ *
+ * @param begun topics of which copies were begun since
+ */
+public record ThrottleSite(ClusterName cluster, LiveCluster live, KafkaView view, Set<String> begun) {
+
+    public ThrottleSite(ClusterName cluster, LiveCluster live, KafkaView view) {
+        this(cluster, live, view, Set.of());
+    }
+
+    Set<String> movingTopics() {
+        Set<String> moving = new HashSet<>(begun);
+        view.partitions().stream()
+                .filter(partition -> partition.replicas().isBeingReassigned())
+                .forEach(partition -> moving.add(partition.id().topic()));
+        return moving;
+    }
+}

@@ -17,6 +17,8 @@ import java.util.TreeSet;
  *   <li>What will be set, and what was there before, is written into {@link Throttles}.
  *   <li>Then it is set on the cluster; what others have set beside it stays.
  *   <li>While the copy goes on, each look sets again what is missing and adapts the rate.
+ *   <li>Lists of topics of which nothing moves any more are taken away on the way, so that a look costs no more at the end of a
+ *       move than at its beginning.
  *   <li>Afterwards exactly that is taken away, and read back; only then the record of it goes.
  * </ol>
  *
@@ -48,7 +50,7 @@ public class Throttling {
     }
 
     /**
-     * Only adds to what stands, and asks for nothing else. What a copy needed that has ended goes with the rest in the end: brokers
+     * Only adds to what stands, and asks for nothing else. What a copy needed that has ended stays on record: brokers
      * show for a while what was set before, and who took away and added in turns would take his own entries for those of others.
      */
     private ThrottleRate add(ThrottleSite site, RunId run, ThrottleLists lists, Throttle standing, ThrottleRate rate) {
@@ -104,8 +106,14 @@ public class Throttling {
             CopyPulse before = last.orElse(pulse);
             boolean isDue = before.isBeatBefore(now);
             ThrottleRate adapted = isDue ? standing.after(before.felt(pulse, copy.othersLag())) : standing;
-            return tended(lay(site, held.run(), held.lists().and(copy.lists()), adapted), isDue ? pulse : before);
+            return tended(lay(site, held.run(), needed(held, site).and(copy.lists()), adapted), isDue ? pulse : before);
         });
+    }
+
+    private static ThrottleLists needed(Throttle held, ThrottleSite site) {
+        Set<String> moving = site.movingTopics();
+        return held.where(setting -> !setting.isOfTopic() || moving.contains(setting.name()))
+                .lists();
     }
 
     private static Tended tended(ThrottleRate rate, CopyPulse pulse) {
@@ -125,11 +133,15 @@ public class Throttling {
         ThrottleSettings seen = site.live().through(ThrottleConfigs::new).read(concerned, site.view());
         ThrottleSettings others = held.map(standing -> standing.without(seen)).orElse(seen);
         Throttle fresh = Throttle.of(run, rate.now(), lists, others);
+        Set<ThrottleSetting> wanted = lists.settings();
+        Throttle spent = held.orElse(fresh).where(setting -> setting.isOfTopic() && !wanted.contains(setting));
+        // What is taken away stays on record until a later look finds it gone.
         Throttle next = held.map(standing -> fresh.and(standing.where(setting -> !seen.knows(setting))))
-                .orElse(fresh);
+                .orElse(fresh)
+                .and(spent.where(list -> !seen.entries(list).equals(others.entries(list))));
         Throttle intent = held.map(next::and).orElse(next);
         keep(site.cluster(), held, intent);
-        site.live().through(ThrottleConfigs::new).write(seen.changesTo(fresh.with(others)));
+        site.live().through(ThrottleConfigs::new).write(spent.with(seen).changesTo(fresh.with(others)));
         keep(site.cluster(), Optional.of(intent), next);
         return rate;
     }

@@ -18,14 +18,14 @@ import java.util.Set;
  * Copies replicas in a time of its own. The copies that a broker sends share what it may send, over the link and inside the
  * destination, and so do those that it receives; leaders are elected at once.
  */
-final class SimulatedCluster {
+public final class SimulatedCluster {
 
     private final KafkaModel kafka;
     private final CopyRates rates;
     private final Map<PartitionId, List<Copy>> copies = new LinkedHashMap<>();
     private final Set<BrokerId> sources = new HashSet<>();
 
-    SimulatedCluster(ReassignmentRequest request, CopyRates rates) {
+    public SimulatedCluster(ReassignmentRequest request, CopyRates rates) {
         this.kafka = new KafkaModel(request.partitions(), request.sides(), state -> {});
         this.rates = rates;
         request.sides().sources().forEach(broker -> sources.add(broker.id()));
@@ -43,6 +43,14 @@ final class SimulatedCluster {
         }
     }
 
+    public KafkaModel kafka() {
+        return kafka;
+    }
+
+    public List<PartitionState> moving() {
+        return copies.keySet().stream().map(kafka::partition).toList();
+    }
+
     /** How long a whole move takes with a look every so often. */
     Duration move(ReassignmentPlan plan, Limits limits, Duration look) {
         RollingMoves moves = new RollingMoves(plan);
@@ -57,7 +65,7 @@ final class SimulatedCluster {
         return look.multipliedBy(looks);
     }
 
-    private Set<PartitionId> begin(ReassignmentOperation operation) {
+    public Set<PartitionId> begin(ReassignmentOperation operation) {
         List<PartitionId> fresh = operation.partitions().stream()
                 .filter(id -> !copies.containsKey(id))
                 .toList();
@@ -76,7 +84,7 @@ final class SimulatedCluster {
     }
 
     /** Returns the partitions of which everything has been copied. */
-    private List<PartitionId> copy(Duration time) {
+    public List<PartitionId> copy(Duration time) {
         Map<BrokerId, Integer> sending = new HashMap<>();
         Map<BrokerId, Integer> receiving = new HashMap<>();
         List<Copy> running = copies.values().stream()

@@ -10,12 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Outlives handlers, as the database does; {@link ThrottlesTest} holds both to the same. */
 public final class RememberedThrottles implements Throttles {
 
-    private final Map<ClusterName, Throttle> kept = new ConcurrentHashMap<>();
+    private final Map<ClusterName, ThrottleRow> kept = new ConcurrentHashMap<>();
     private final Map<ClusterName, Thread> atIt = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Throttle> on(ClusterName cluster) {
-        return Optional.ofNullable(kept.get(cluster));
+        return Optional.ofNullable(kept.get(cluster)).map(ThrottleRow::throttle);
     }
 
     @Override
@@ -25,7 +25,7 @@ public final class RememberedThrottles implements Throttles {
 
     @Override
     public void keep(ClusterName cluster, Throttle throttle) {
-        kept.put(cluster, throttle);
+        kept.put(cluster, new ThrottleRow(cluster.value(), throttle));
     }
 
     @Override
@@ -47,5 +47,10 @@ public final class RememberedThrottles implements Throttles {
         } finally {
             atIt.remove(cluster);
         }
+    }
+
+    /** How long all records are. */
+    public int letters() {
+        return kept.values().stream().mapToInt(row -> row.laid.length()).sum();
     }
 }

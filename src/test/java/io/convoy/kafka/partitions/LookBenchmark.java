@@ -1,0 +1,36 @@
+package io.convoy.kafka.partitions;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+/** Prints the processor time of the looks at a throttled move of 100 TB. Run by the command in {@code docs/benchmarks.md}. */
+class LookBenchmark {
+
+    @Test
+    void twoHundredThousandReplicas() {
+        SimulatedLooks move = new SimulatedLooks(66_667, 60, 100_000_000_000_000L);
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        List<Long> millis = new ArrayList<>();
+        IntSummaryStatistics letters = new IntSummaryStatistics();
+        for (long began = threads.getCurrentThreadCpuTime(); move.look(); began = threads.getCurrentThreadCpuTime()) {
+            millis.add((threads.getCurrentThreadCpuTime() - began) / 1_000_000);
+            letters.accept(move.throttles.letters());
+            move.pass();
+        }
+        Collections.sort(millis);
+        System.out.printf(
+                Locale.ROOT,
+                "BENCH %d looks: p50 %d ms, p99 %d ms; the throttle's record has %.0f KiB on average, %d at most%n",
+                millis.size(),
+                millis.get(millis.size() / 2),
+                millis.get(millis.size() * 99 / 100),
+                letters.getAverage() / 1024,
+                letters.getMax() / 1024);
+    }
+}
