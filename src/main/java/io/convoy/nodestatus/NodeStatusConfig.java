@@ -21,7 +21,7 @@ interface NodeStatusConfig {
     Duration watchedAfterAsking();
 
     /** How often Convoy finds out whether the status of clusters that are asked for has changed. */
-    @WithDefault("50ms")
+    @WithDefault("20ms")
     Duration feedEvery();
 
     /** How many clusters are looked at at the same time. */

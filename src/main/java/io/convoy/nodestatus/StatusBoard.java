@@ -22,11 +22,11 @@ import org.jboss.logging.Logger;
  *
  * <ol>
  *   <li>Whoever is told a status leaves it here.
- *   <li>Twenty times a second the database is asked, for all of these clusters at once, whether anything has changed.
+ *   <li>Up to fifty times a second the database is asked, for all of these clusters at once, whether anything has changed.
  *   <li>What has changed is read again, and told to those who wait for it.
  * </ol>
  *
- * <p>A freeze that this instance begins is known here at once, one that another instance begins a twentieth of a second later.
+ * <p>A freeze that this instance begins is known here at once, one that another instance begins some hundredths of a second later.
  */
 @ApplicationScoped
 class StatusBoard {
@@ -34,7 +34,7 @@ class StatusBoard {
     private static final Logger LOG = Logger.getLogger(StatusBoard.class);
 
     /** The pause after a question is as many times as long as the answer took, but never so long that nobody is told. */
-    private static final int PAUSE_AFTER_ANSWER = 20;
+    private static final int PAUSE_AFTER_ANSWER = 10;
 
     private static final long LONGEST_PAUSE = Duration.ofMillis(500).toNanos();
 
@@ -43,6 +43,7 @@ class StatusBoard {
     private final NodeStatusConfig config;
     private final Map<ClusterName, ShownStatus> shown = new ConcurrentHashMap<>();
     private long notBefore = System.nanoTime();
+    private long lastAnswerTook;
     private long ofInventory = -1;
 
     StatusBoard(ClusterStatuses statuses, InventoryStore inventory, NodeStatusConfig config) {
@@ -107,7 +108,10 @@ class StatusBoard {
             forgetOfOtherInventory();
             Map<ClusterName, String> stamps = statuses.stamps(shown.keySet());
             long answered = System.nanoTime();
-            notBefore = answered + Math.min(LONGEST_PAUSE, (answered - began) * PAUSE_AFTER_ANSWER);
+            // One slow answer may be a pause of this very JVM.
+            long usual = Math.min(answered - began, lastAnswerTook);
+            lastAnswerTook = answered - began;
+            notBefore = answered + Math.min(LONGEST_PAUSE, usual * PAUSE_AFTER_ANSWER);
             shown.forEach((cluster, status) -> review(cluster, status, stamps.getOrDefault(cluster, ""), began));
         } catch (RuntimeException e) {
             // Whoever asks meanwhile asks the database, and is told of its trouble.

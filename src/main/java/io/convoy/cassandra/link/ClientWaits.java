@@ -26,6 +26,9 @@ final class ClientWaits {
         Map<String, RequestTotals> now = NodeAnswers.ask(
                         nodes, node -> jmx.apply(node).clientRequests(), threads)
                 .given();
+        if (now.isEmpty()) {
+            return allowance;
+        }
         RequestTotals lately = now.entrySet().stream()
                 .map(node -> node.getValue().since(earlier.getOrDefault(node.getKey(), node.getValue())))
                 .reduce(RequestTotals.NONE, RequestTotals::plus);

@@ -34,6 +34,10 @@ public record Allowance(int lanes, boolean clientsWait) {
      * @param lately those since the last look
      */
     public Allowance after(RequestTotals usual, RequestTotals lately) {
+        if (lately.requests() == 0) {
+            // Clients that have gone wait no more.
+            return new Allowance(lanes < FIRST.lanes ? lanes + 1 : lanes, false);
+        }
         if (lately.requests() < FEWEST) {
             return this;
         }

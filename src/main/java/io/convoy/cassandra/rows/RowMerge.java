@@ -89,6 +89,8 @@ final class RowMerge implements Iterator<RowPair> {
         RowValues present = partition;
         if (present == null) {
             begin();
+        } else if (areInStep(present)) {
+            ready.add(pair(left.take(), right.take()));
         } else if (!left.isIn(present) && !right.isIn(present)) {
             left.waiting.forEach(row -> tellAlone(left, row, false));
             right.waiting.forEach(row -> tellAlone(right, row, false));
@@ -99,6 +101,19 @@ final class RowMerge implements Iterator<RowPair> {
             take(left, right, present);
             take(right, left, present);
         }
+    }
+
+    /** As they are for nearly every row. */
+    private boolean areInStep(RowValues present) {
+        RowValues one = left.next;
+        RowValues other = right.next;
+        return one != null
+                && other != null
+                && left.waiting.isEmpty()
+                && right.waiting.isEmpty()
+                && shape.sameRow(one, other)
+                && left.isIn(present)
+                && right.isIn(present);
     }
 
     private void begin() {

@@ -115,7 +115,12 @@ record TableShape(
     }
 
     private static boolean same(RowValues one, RowValues other, int from, int until) {
-        return IntStream.range(from, until).allMatch(place -> Objects.equals(one.at(place), other.at(place)));
+        for (int place = from; place < until; place++) {
+            if (!Objects.equals(one.at(place), other.at(place))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A partition of which only the shared columns are there. */

@@ -39,6 +39,12 @@ class AllowanceTest {
     }
 
     @Test
+    void whenClientsHaveGoneTheWorkComesBackToWhereItBegan() {
+        assertThat(new Allowance(3, true).after(USUAL, RequestTotals.NONE).after(USUAL, RequestTotals.NONE))
+                .isEqualTo(Allowance.FIRST);
+    }
+
+    @Test
     void aNodeThatWasStartedAnewCountsFromNothingAgain() {
         assertThat(new RequestTotals(10, 100).since(new RequestTotals(500, 9_000)))
                 .isEqualTo(RequestTotals.NONE);
