@@ -8,7 +8,7 @@ findings:
   - severity: WARNING
     subject: repairs
     message: "Reaper comes along with its schedules, if it keeps them in Cassandra. The new one may begin a repair while data is copied."
-    remedy: Pause its schedules until the run has ended.
+    remedy: "Name the old one in access.reaper and the new one in target.access.reaper: Convoy then pauses the schedules, and resumes them on the new side."
   - severity: WARNING
     subject: keyspace system_distributed
     message: "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows belong on other nodes: reads may miss rows until the following repair has ended."
@@ -1077,6 +1077,16 @@ steps:
       why: The list is not needed once the rebuild is done.
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
+    limit: PT15M
+  - id: 560-await-reaper
+    phase: aftercare
+    title: Wait until Reaper runs on the new side
+    apply:
+      step: await-reaper
+    undo:
+      why: This step comes after the point of no return.
+    why: Without repairs deleted rows come back after gc_grace_seconds.
+    expected: PT1M
     limit: PT15M
 overview:
   before:

@@ -90,6 +90,8 @@ final class Rooms {
             kubernetes.operators      model client
             kubernetes.planning       model client operators
             kubernetes.clusters       model client operators
+            kubernetes.rebuild        model client
+            kubernetes.aftercare      model client
             kubernetes.discovery      model client
             lab.files
             lab.software              files

@@ -119,12 +119,13 @@ public final class AddDatacenterPlan {
             drafts.addAll(nodes.open(move));
             for (DatacenterMigration batch : move.batches()) {
                 drafts.addAll(new ReplicationPhase(batch, policy).steps());
-                drafts.addAll(new RebuildPhase(batch, policy).steps());
+                drafts.addAll(new RebuildPhase(batch, policy).steps(nodes));
             }
             ring = RingAhead.filled(move);
         }
         drafts.addAll(departure(all.replacing(), ring, nodes));
         all.moves().stream().map(this::aftercare).forEach(drafts::add);
+        drafts.addAll(nodes.aftercare());
         if (SafetyPhase.hasReaper(all.first())) {
             drafts.add(resumeRepairs(all.first()));
         }

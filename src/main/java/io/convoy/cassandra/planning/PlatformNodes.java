@@ -1,5 +1,6 @@
 package io.convoy.cassandra.planning;
 
+import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.preflight.ClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.KeyspaceMove;
@@ -11,9 +12,14 @@ import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlatformPhases;
+import io.convoy.plan.model.PlatformPhases.Filling;
 import io.convoy.plan.model.StepDraft;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Nodes that a platform starts and stops. It does not let them leave the ring before, so a rollback removes them afterwards. */
 final class PlatformNodes implements NodeSteps {
@@ -88,6 +94,41 @@ final class PlatformNodes implements NodeSteps {
     public List<StepDraft> retire(DatacenterMigration each) {
         DatacenterMigration last = all.moves().get(all.moves().size() - 1);
         return each.targetName().equals(last.targetName()) ? platform.retire() : List.of();
+    }
+
+    @Override
+    public List<StepDraft> aftercare() {
+        return platform.aftercare();
+    }
+
+    @Override
+    public Optional<List<StepDraft>> fill(DatacenterMigration each) {
+        return platform.filler()
+                .map(filler -> filler.steps(new Filling(
+                        each.targetName(), each.source(), sibling(each), replicas(each), pace.rebuild(each))));
+    }
+
+    /** A plain rebuild takes all keyspaces from one datacenter, and a keyspace that comes first is among them again. */
+    private Optional<String> sibling(DatacenterMigration each) {
+        String first = move.targetName();
+        boolean hasAll = keyspaces(each)
+                .map(Keyspace::replication)
+                .allMatch(replication -> replication.in(each.source()) == 0 || replication.in(first) > 0);
+        return hasAll && !isFirst(each) ? Optional.of(first) : Optional.empty();
+    }
+
+    private static Map<String, Integer> replicas(DatacenterMigration each) {
+        Map<String, Integer> replicas = new HashMap<>();
+        keyspaces(each).forEach(keyspace -> replicas.put(keyspace.name(), 0));
+        each.keyspaces()
+                .forEach(keyspace ->
+                        replicas.put(keyspace.name(), keyspace.spread().in(each.targetName())));
+        replicas.keySet().removeIf(name -> OperatorReplication.decides(name, each));
+        return replicas;
+    }
+
+    private static Stream<Keyspace> keyspaces(DatacenterMigration each) {
+        return each.observed().stream().flatMap(ring -> ring.keyspaces().stream());
     }
 
     private StepDraft forget(String target) {

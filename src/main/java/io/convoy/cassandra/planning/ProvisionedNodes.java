@@ -10,6 +10,7 @@ import io.convoy.plan.model.PlannedNode;
 import io.convoy.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Nodes that the provisioner starts and stops. */
 final class ProvisionedNodes implements NodeSteps {
@@ -45,6 +46,16 @@ final class ProvisionedNodes implements NodeSteps {
     @Override
     public List<StepDraft> retire(DatacenterMigration move) {
         return List.of(discard(move));
+    }
+
+    @Override
+    public Optional<List<StepDraft>> fill(DatacenterMigration move) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<StepDraft> aftercare() {
+        return List.of();
     }
 
     private StepDraft provision(DatacenterMigration move) {

@@ -35,8 +35,9 @@ final class RebuildPhase {
         this.pace = policy.pace();
     }
 
-    List<StepDraft> steps() {
-        List<StepDraft> steps = new ArrayList<>(List.of(freeze(), rebuild()));
+    List<StepDraft> steps(NodeSteps nodes) {
+        List<StepDraft> steps = new ArrayList<>(List.of(freeze()));
+        steps.addAll(nodes.fill(move).orElseGet(() -> List.of(rebuild())));
         move.keyspacesWithViews().stream().map(this::repairViews).forEach(steps::add);
         steps.addAll(List.of(release(), verify()));
         return steps;

@@ -9,6 +9,7 @@ import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.inventory.discovery.CredentialsRoute;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Target;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,15 @@ class PausedReaper implements Lender {
     /** Empty where the inventory names none. */
     Optional<Reaper> of(Cluster cluster) {
         return cluster.access().flatMap(Access::reaper).map(this::connect);
+    }
+
+    /** The one that the target names, where Reaper moves with its cluster and finds its schedules there; else the same as before. */
+    Optional<Reaper> afterTheMove(Cluster cluster) {
+        return cluster.target()
+                .flatMap(Target::access)
+                .flatMap(Access::reaper)
+                .map(this::connect)
+                .or(() -> of(cluster));
     }
 
     private Reaper connect(Access.Reaper named) {

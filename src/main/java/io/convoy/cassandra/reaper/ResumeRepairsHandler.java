@@ -6,6 +6,7 @@ import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Access;
@@ -37,7 +38,9 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
 
     @Override
     public Outcome advance(ResumeRepairs step, StepContext context) {
-        Optional<Reaper> reaper = paused.of(context.cluster());
+        Optional<Reaper> reaper = context.direction() == RunState.Direction.FORWARD
+                ? paused.afterTheMove(context.cluster())
+                : paused.of(context.cluster());
         if (reaper.isEmpty()) {
             return Outcome.done(
                     "The inventory names no Reaper any more. If Convoy has paused its schedules, resume them there");
@@ -63,7 +66,9 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
                 .orElse(Access.Jmx.DEFAULT_PORT);
         reaper.get().find(name.get(), node.get(), port);
         int resumed = paused.resume(context.cluster(), reaper.get());
-        return Outcome.done("Reaper finds " + name.get() + " by " + node.get() + " of " + step.datacenter() + ", and "
-                + Counted.of(resumed, "schedule or repair goes on", "schedules and repairs go on"));
+        return Outcome.done(
+                "Reaper finds " + name.get() + " by " + node.get() + " of " + step.datacenter() + ", and "
+                        + Counted.of(resumed, "schedule or repair goes on", "schedules and repairs go on"),
+                "Reaper lists " + reaper.get().atWork(name.get()).size() + " active schedules and running repairs");
     }
 }

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.watch;
 
-import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
+import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
@@ -55,7 +55,8 @@ final class ExpectedKeyspaces {
                 .filter(SetReplication.class::isInstance)
                 .map(SetReplication.class::cast)
                 .filter(set -> set.keyspace().startsWith("system_"))
-                .forEach(set -> stages(set.replication(), coming).forEach(stage -> also(set.keyspace(), stage.toString())));
+                .forEach(set ->
+                        stages(set.replication(), coming).forEach(stage -> also(set.keyspace(), stage.toString())));
     }
 
     /** With any of the new datacenters still missing: the operator chooses their order. */

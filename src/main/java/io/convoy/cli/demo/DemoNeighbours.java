@@ -25,7 +25,7 @@ final class DemoNeighbours {
     /** Plans and approves every one. */
     static DemoNeighbours approved(ConvoyClient convoy) {
         List<String> names = new ArrayList<>();
-        for (JsonNode cluster : convoy.get("/clusters").path("items")) {
+        for (JsonNode cluster : convoy.get("/clusters?limit=500").path("items")) {
             if (cluster.path("strategy").asText().equals("pretend")) {
                 names.add(cluster.path("name").asText());
             }

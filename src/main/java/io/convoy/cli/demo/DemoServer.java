@@ -32,17 +32,21 @@ final class DemoServer implements AutoCloseable {
     }
 
     static DemoServer start(DemoPlace place, int port, Map<String, String> secrets) {
+        return start(jar(), place, port, secrets);
+    }
+
+    static DemoServer start(Path jar, DemoPlace place, int port, Map<String, String> secrets) {
         ProcessBuilder command = new ProcessBuilder(List.of(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-XX:+UseSerialGC",
                         // It shares its cores with the servers that it moves, and lives for minutes. Benchmarks want 4.
                         "-XX:TieredStopAtLevel=" + Integer.getInteger("convoy.demo.compiler", 1),
                         "-XX:MetaspaceSize=192m",
-"-Xms192m",
-"-Xmx384m",
+                        "-Xms192m",
+                        "-Xmx384m",
                         "-Dconvoy.lab.directory=" + place.lab(),
                         "-jar",
-                        jar().toString(),
+                        jar.toString(),
                         "up"))
                 .redirectErrorStream(true)
                 .redirectOutput(
@@ -64,7 +68,7 @@ final class DemoServer implements AutoCloseable {
     }
 
     /** The application that this very process runs. */
-    private static Path jar() {
+    static Path jar() {
         return Path.of(System.getProperty(
                         "convoy.jar", System.getProperty("java.class.path").split(":", -1)[0]))
                 .toAbsolutePath();

@@ -1,6 +1,5 @@
 package io.convoy.cli.demo;
 
-import io.convoy.lab.nodes.LabCluster;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ConvoyClient;
@@ -13,6 +12,7 @@ import io.convoy.lab.cassandraclients.LoadOrder;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.nodes.Lab;
+import io.convoy.lab.nodes.LabCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -122,6 +122,9 @@ final class ClusterTree {
         tree.put("namespace", access.namespace());
         tree.put("cluster", access.cluster());
         access.template().ifPresent(file -> tree.put("template", file.value()));
+        if (access.standardRebuild()) {
+            tree.put("rebuild", "standard");
+        }
         return tree;
     }
 

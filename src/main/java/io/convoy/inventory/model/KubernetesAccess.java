@@ -12,13 +12,15 @@ import java.util.regex.Pattern;
  * @param namespace of the resource
  * @param cluster the resource's name
  * @param template a file with what a new resource shall have besides what Convoy generates, such as its storage class
+ * @param standardRebuild whether new nodes choose their sources themselves, as {@code nodetool rebuild} has them do
  */
 public record KubernetesAccess(
         Optional<SecretReference> kubeconfig,
         Optional<String> context,
         String namespace,
         String cluster,
-        Optional<SecretReference> template) {
+        Optional<SecretReference> template,
+        boolean standardRebuild) {
 
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Pattern CONTEXT = Pattern.compile("[^\\p{Cntrl}]{1,253}");

@@ -4,7 +4,6 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KubernetesAccess;
-import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -35,14 +34,7 @@ final class K8ssandraNodes implements NodeDirectory {
     public List<Endpoint> endpoints(Cluster cluster) {
         return ask(cluster, side -> side.cluster().stream()
                         .flatMap(found -> found.datacenters().stream())
-                        .flatMap(datacenter -> side
-                                .api()
-                                .find(
-                                        ResourceKind.CASSANDRA_DATACENTER,
-                                        datacenter.namespace(),
-                                        datacenter.resourceName())
-                                .stream())
-                        .flatMap(found -> new CassandraDatacenter(found).nodes().stream())
+                        .flatMap(datacenter -> side.pods(datacenter).stream())
                         .map(node -> new Endpoint(node.address(), NATIVE_PORT)))
                 .toList();
     }

@@ -5,7 +5,10 @@ import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.kubernetes.model.CassandraDatacenter;
+import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import java.util.List;
@@ -28,6 +31,26 @@ public record Sides(Side old, Side fresh) {
 
         public Optional<K8ssandraCluster> cluster() {
             return find(ResourceKind.K8SSANDRA_CLUSTER, at.cluster()).map(K8ssandraCluster::new);
+        }
+
+        /** Its K8ssandraCluster, where a step relies on there being one. */
+        public K8ssandraCluster existing() {
+            return cluster().orElseThrow(() -> new KubernetesTrouble("There is no K8ssandraCluster " + at, true));
+        }
+
+        /** One of its K8ssandraCluster, by Cassandra's name for it. */
+        public K8ssandraDatacenter datacenter(String name) {
+            return existing()
+                    .datacenter(name)
+                    .orElseThrow(() ->
+                            new KubernetesTrouble("The K8ssandraCluster " + at + " has no datacenter " + name, true));
+        }
+
+        /** Those that have an address now. */
+        public List<PodNode> pods(K8ssandraDatacenter datacenter) {
+            return api.find(ResourceKind.CASSANDRA_DATACENTER, datacenter.namespace(), datacenter.resourceName())
+                    .map(found -> new CassandraDatacenter(found).nodes())
+                    .orElse(List.of());
         }
 
         public List<Resource> list(ResourceKind kind) {

@@ -79,7 +79,8 @@ final class KubernetesDiscovery implements PlatformDiscovery {
                 Optional.ofNullable(way.get("context")),
                 namespace,
                 cluster,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private static Cluster reached(Cluster cluster, KubernetesAccess place) {

@@ -13,7 +13,7 @@ public record K8ssandraCluster(Resource resource) {
     public static final String CLUSTER_LABEL = "k8ssandra.io/cluster-name";
 
     /** The datacenter that the operator is filling at the moment. */
-    private static final String FILLED = "k8ssandra.io/rebuild-dc";
+    public static final String FILLED = "k8ssandra.io/rebuild-dc";
 
     /** Keys that name a secret directly, in {@code managementApiAuth}. */
     private static final List<String> SECRET_KEYS = List.of("clientSecretName", "serverSecretName");
@@ -52,6 +52,16 @@ public record K8ssandraCluster(Resource resource) {
         collect(resource.at("spec"), names);
         names.remove(superuserSecret());
         return List.copyOf(names);
+    }
+
+    public boolean hasMedusa() {
+        return resource.has("spec", "medusa");
+    }
+
+    /** Not where it refers to one that several clusters share. */
+    public boolean hasOwnReaper() {
+        return resource.has("spec", "reaper")
+                && resource.text("spec", "reaper", "reaperRef", "name").isEmpty();
     }
 
     public boolean asksForLogins() {

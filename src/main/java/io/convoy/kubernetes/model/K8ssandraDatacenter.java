@@ -59,6 +59,17 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
                         .toList();
     }
 
+    /** Where its pods show metrics to Prometheus: by the Management API, or by the older collector; empty where they show none. */
+    public Optional<String> metricsPort() {
+        boolean collector =
+                text("telemetry", "mcac", "enabled").map(Boolean::valueOf).orElse(false);
+        return text("telemetry", "prometheus", "enabled")
+                .filter(Boolean::valueOf)
+                .map(enabled -> collector
+                        ? "9103"
+                        : text("telemetry", "cassandra", "endpoint", "port").orElse("9000"));
+    }
+
     /** The storage class of its data volumes. */
     public Optional<String> storageClass() {
         return text("storageConfig", "cassandraDataVolumeClaimSpec", "storageClassName");

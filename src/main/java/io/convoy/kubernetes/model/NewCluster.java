@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.model;
 
+import java.util.ArrayList;
 import io.convoy.inventory.model.KubernetesAccess;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.Map;
  * @param place where the new resource shall stand
  */
 public record NewCluster(K8ssandraCluster old, List<NewDatacenter> datacenters, KubernetesAccess place) {
+
+    private static final String RESET_PROGRESS = "-Dcassandra.reset_bootstrap_progress=";
 
     public NewCluster {
         datacenters = List.copyOf(datacenters);
@@ -49,7 +52,26 @@ public record NewCluster(K8ssandraCluster old, List<NewDatacenter> datacenters, 
         whole.put("apiVersion", ResourceKind.K8SSANDRA_CLUSTER.apiVersion());
         whole.put("kind", ResourceKind.K8SSANDRA_CLUSTER.word());
         whole.put("metadata", Map.of("name", place.cluster(), "namespace", place.namespace()));
-        return new Resource(whole);
+        return place.standardRebuild() ? resumable(new Resource(whole)) : new Resource(whole);
+    }
+
+    /** Without this option Cassandra 5.0 aborts every rebuild of a node that has copied anything before, and no retry could succeed. */
+    private static Resource resumable(Resource manifest) {
+        List<Map<String, Object>> all = new K8ssandraCluster(manifest)
+                .datacenters().stream().map(NewCluster::resumable).toList();
+        return new Resource(
+                MergePatch.apply(manifest.tree(), Map.of("spec", Map.of("cassandra", Map.of("datacenters", all)))));
+    }
+
+    private static Map<String, Object> resumable(K8ssandraDatacenter datacenter) {
+        String[] path = {"config", "jvmOptions", "additionalOptions"};
+        Resource given = datacenter.own().has(path) ? datacenter.own() : datacenter.common();
+        List<String> options = new ArrayList<>(given.texts(path));
+        if (options.stream().noneMatch(option -> option.startsWith(RESET_PROGRESS))) {
+            options.add(RESET_PROGRESS + false);
+        }
+        return MergePatch.apply(
+                datacenter.own().tree(), Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", options))));
     }
 
     /** With its nulls: they remove what the old cluster has. */

@@ -1,6 +1,7 @@
 package io.convoy.kubernetes.model;
 
 import io.convoy.plan.model.KubernetesStep.Operator;
+import io.convoy.plan.model.KubernetesStep.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,7 +15,13 @@ import java.util.stream.Stream;
  * @param version from its image; empty where that has no tag
  * @param keeper who scales it up again when Convoy has paused it
  */
-public record OperatorFound(Operator operator, String software, String version, int replicas, Optional<GitOps> keeper) {
+public record OperatorFound(
+        Operator operator,
+        String software,
+        String version,
+        int replicas,
+        Optional<GitOps> keeper,
+        Optional<Release> release) {
 
     public static final String K8SSANDRA = "k8ssandra-operator";
     public static final String CASSANDRA = "cass-operator";
@@ -55,7 +62,8 @@ public record OperatorFound(Operator operator, String software, String version, 
                 software,
                 version,
                 deployment.number("spec", "replicas").orElse(1),
-                GitOps.of(deployment));
+                GitOps.of(deployment),
+                deployment.release());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.model;
 
+import io.convoy.plan.model.KubernetesStep.Release;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -97,6 +98,13 @@ public record Resource(Map<String, Object> tree) {
 
     public Optional<String> annotation(String key) {
         return text("metadata", "annotations", key);
+    }
+
+    /** That of Helm which has installed it. */
+    public Optional<Release> release() {
+        return annotation("meta.helm.sh/release-name")
+                .map(name ->
+                        new Release(annotation("meta.helm.sh/release-namespace").orElse(namespace()), name));
     }
 
     /** Whether somebody has asked for its deletion; it stays until its finalizers are gone. */

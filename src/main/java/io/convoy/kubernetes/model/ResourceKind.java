@@ -5,6 +5,8 @@ public enum ResourceKind {
     K8SSANDRA_CLUSTER("k8ssandra.io", "v1alpha1", "K8ssandraCluster", "k8ssandraclusters"),
     CASSANDRA_DATACENTER("cassandra.datastax.com", "v1beta1", "CassandraDatacenter", "cassandradatacenters"),
     CASSANDRA_TASK("control.k8ssandra.io", "v1alpha1", "CassandraTask", "cassandratasks"),
+    MEDUSA_BACKUP_JOB("medusa.k8ssandra.io", "v1alpha1", "MedusaBackupJob", "medusabackupjobs"),
+    MEDUSA_BACKUP("medusa.k8ssandra.io", "v1alpha1", "MedusaBackup", "medusabackups"),
     /** Of Strimzi since 0.49. */
     KAFKA("kafka.strimzi.io", "v1", "Kafka", "kafkas"),
     KAFKA_NODE_POOL("kafka.strimzi.io", "v1", "KafkaNodePool", "kafkanodepools"),

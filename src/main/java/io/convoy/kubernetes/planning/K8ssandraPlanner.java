@@ -81,7 +81,9 @@ final class K8ssandraPlanner implements Planner {
                 sketch.prepare(),
                 sketch.start(),
                 sketch.detach(),
-                sketch.retire());
+                sketch.retire(),
+                sketch.aftercare(),
+                sketch.filler());
     }
 
     /** What the customer wants of the new resource besides what Convoy generates. */

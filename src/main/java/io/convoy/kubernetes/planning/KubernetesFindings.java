@@ -198,14 +198,16 @@ final class KubernetesFindings {
                     "backups",
                     "Medusa comes along. Backups of " + String.join(" and ", move.sources())
                             + " cannot be restored under another datacenter" + " name.",
-                    "Take a backup on the new side as soon as the run has ended, and keep the old ones until then.");
+                    "Keep the old ones until this run has made its backup on the new side, at its end. To restore"
+                            + " one later, create a datacenter with the old datacenterName.");
         }
         if (spec.has("reaper")) {
             warning(
                     "repairs",
                     "Reaper comes along with its schedules, if it keeps them in Cassandra. The new one may begin a"
                             + " repair while data is copied.",
-                    "Pause its schedules until the run has ended.");
+                    "Name the old one in access.reaper and the new one in target.access.reaper: Convoy then pauses the"
+                            + " schedules, and resumes them on the new side.");
         }
         if (spec.has("stargate")
                 || cluster.datacenters().stream().anyMatch(each -> each.own().has("stargate"))) {
@@ -244,6 +246,14 @@ final class KubernetesFindings {
                         "Name another context or namespace in target.access.kubernetes.");
             }
         });
+        if (move.newPlace().standardRebuild()) {
+            warning(
+                    "rebuild",
+                    "A standard rebuild reads each range from one replica, and can miss rows that only a quorum has."
+                            + " The comparison then stops the run. The new nodes get -Dcassandra.reset_bootstrap_progress=false,"
+                            + " so that a failed rebuild can go on; remove it after the move.",
+                    "Repair the cluster before, or remove 'rebuild: standard' from target.access.kubernetes.");
+        }
         note(
                 "network",
                 "Convoy cannot see whether the new pods reach the old ones on the storage port (7000, or 7001 with"

@@ -24,6 +24,7 @@ import io.convoy.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What happens on Kubernetes while a K8ssandra cluster moves, and why in this order. Pure.
@@ -63,7 +64,9 @@ final class KubernetesPhases {
                 phases.prepare(),
                 phases.start(),
                 List.of(phases.detach()),
-                phases.retire());
+                phases.retire(),
+                AftercareSteps.of(move),
+                move.newPlace().standardRebuild() ? Optional.of(new StandardRebuild(move)) : Optional.empty());
     }
 
     private List<Fact> facts() {

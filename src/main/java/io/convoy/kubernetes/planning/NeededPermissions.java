@@ -30,6 +30,9 @@ final class NeededPermissions {
         return Stream.of(
                         of(K8SSANDRA_CLUSTER, namespace, "get", "create", "patch", "delete"),
                         of(CASSANDRA_DATACENTER, namespace, "get", "list"),
+                        of(ResourceKind.CASSANDRA_TASK, namespace, "get", "delete"),
+                        of(ResourceKind.MEDUSA_BACKUP_JOB, namespace, "get", "create", "patch"),
+                        of(ResourceKind.MEDUSA_BACKUP, namespace, "get"),
                         of(SECRET, namespace, "get", "create", "patch", "delete"))
                 .flatMap(permissions -> permissions)
                 .toList();

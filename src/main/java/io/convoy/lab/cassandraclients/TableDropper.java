@@ -1,9 +1,9 @@
 package io.convoy.lab.cassandraclients;
 
-import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.servererrors.AlreadyExistsException;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
@@ -137,7 +137,8 @@ public final class TableDropper implements AutoCloseable {
     }
 
     private static boolean agree(CqlSession session) {
-        SimpleStatement version = SimpleStatement.newInstance("SELECT schema_version FROM system.local WHERE key = 'local'");
+        SimpleStatement version =
+                SimpleStatement.newInstance("SELECT schema_version FROM system.local WHERE key = 'local'");
         return session.getMetadata().getNodes().values().stream()
                         .filter(node -> node.getDistance() == NodeDistance.LOCAL && node.getOpenConnections() > 0)
                         .flatMap(node -> session.execute(version.setNode(node)).all().stream())

@@ -1,5 +1,6 @@
 package io.convoy.lab.k8ssandra;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -107,6 +108,9 @@ final class DatacenterManifest {
         for (JsonNode given : List.of(cluster.spec().path("cassandra"), template)) {
             if (given.at("/config/cassandraYaml") instanceof ObjectNode keys) {
                 yaml.setAll(keys);
+            }
+            if (given.at("/config/jvmOptions/additionalOptions") instanceof ArrayNode options) {
+                spec.withObject("/config/cassandra-env-sh").set("additional-jvm-opts", options);
             }
         }
         seeds.forEach(spec.putArray("additionalSeeds")::add);

@@ -112,6 +112,12 @@ record DatacenterWish(String context, KubernetesObject resource) {
                 settings.put(entry.getKey(), text(entry.getValue()));
             }
         });
+        for (JsonNode option : resource.spec().at("/config/cassandra-env-sh/additional-jvm-opts")) {
+            String[] property = option.asText().split("=", 2);
+            if (property.length == 2 && property[0].startsWith("-Dcassandra.")) {
+                settings.put(property[0], property[1]);
+            }
+        }
         return settings;
     }
 

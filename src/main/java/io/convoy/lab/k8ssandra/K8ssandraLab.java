@@ -78,6 +78,14 @@ public final class K8ssandraLab implements AutoCloseable {
         return object;
     }
 
+    public KubernetesLab servers() {
+        return servers;
+    }
+
+    public LabOperators operators() {
+        return operators;
+    }
+
     public Path kubeconfig() {
         return servers.kubeconfig();
     }

@@ -34,6 +34,7 @@ public final class LabOperators implements AutoCloseable {
                 Map.of(
                         Operator.K8SSANDRA, "k8ssandra-operator",
                         Operator.CASS, "cass-operator-controller-manager"));
+        new OperatorDeployments(kubernetes.oldCluster().api()).markAsRelease("k8ssandra-operator");
         Rings rings = new Rings(lab);
         ManagementApis pods = new ManagementApis();
         return new LabOperators(
@@ -44,7 +45,7 @@ public final class LabOperators implements AutoCloseable {
                         OperatorLoop.start(kubernetes.newCluster(), lab, rings, pods)));
     }
 
-    /** Has every rebuild of this pod fail from now on: its node gets no data, and the operators go on as the real ones do. */
+    /** Has the next rebuild of this pod fail: its node gets no data, and the operators go on as the real ones do. */
     public void breakRebuildOf(String pod) {
         pods.breakRebuildOf(pod);
     }

@@ -12,7 +12,7 @@ final class ManagementApis implements AutoCloseable {
     private final Set<String> broken = ConcurrentHashMap.newKeySet();
 
     void open(String pod, String address) {
-        byAddress.computeIfAbsent(address, unused -> ManagementApi.start(address, () -> broken.contains(pod)));
+        byAddress.computeIfAbsent(address, unused -> ManagementApi.start(address, () -> broken.remove(pod)));
     }
 
     void breakRebuildOf(String pod) {

@@ -30,6 +30,13 @@ final class OperatorDeployments {
                 api.createIfAbsent(ResourceKind.DEPLOYMENT.in(Operator.NAMESPACE), deployment(operator, name)));
     }
 
+    /** As Helm marks the deployment that is called after its release. */
+    void markAsRelease(String name) {
+        ObjectNode change = JsonNodeFactory.instance.objectNode();
+        change.withObject("/metadata/annotations").put("meta.helm.sh/release-name", name);
+        api.merge(ResourceKind.DEPLOYMENT.at(Operator.NAMESPACE, name), change);
+    }
+
     private static ObjectNode deployment(Operator operator, String name) {
         ObjectNode deployment = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = deployment.putObject("metadata").put("name", name);

@@ -1,6 +1,5 @@
 package io.convoy.lab.nodes;
 
-import java.util.Map;
 import io.convoy.base.ClusterName;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
@@ -10,6 +9,7 @@ import io.convoy.lab.software.LabHome;
 import io.convoy.lab.software.ServerSoftware;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Nodes of one cluster in a lab that start together. */
 public final class LabCluster {
@@ -21,7 +21,8 @@ public final class LabCluster {
      * For Cassandra nodes that are never killed: they do not flush a dozen tables at each change of the schema, which is most of what
      * a small node does.
      */
-    public static final Map<String, String> NEVER_KILLED = Map.of("-Dcassandra.test.flush_local_schema_changes", "false");
+    public static final Map<String, String> NEVER_KILLED =
+            Map.of("-Dcassandra.test.flush_local_schema_changes", "false");
 
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
 

@@ -90,7 +90,8 @@ final class CassandraCommand {
     private static List<String> agents(ServerSoftware software) {
         return software.jars().jars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("jamm-0.3"))
-                .flatMap(jar -> Stream.of("-javaagent:" + jar, "-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"))
+                .flatMap(jar -> Stream.of(
+                        "-javaagent:" + jar, "-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"))
                 .toList();
     }
 

@@ -14,7 +14,7 @@ public final class SmallJava {
     public static List<String> options(NodeDirectory directory, int heapMebibytes) {
         return List.of(
                 "-Xms" + heapMebibytes / 2 + "m",
-"-XX:MetaspaceSize=96m",
+                "-XX:MetaspaceSize=96m",
                 "-Xmx" + heapMebibytes + "m",
                 "-Xss512k",
                 "-XX:+UseSerialGC",

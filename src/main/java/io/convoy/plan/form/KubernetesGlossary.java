@@ -6,8 +6,11 @@ import static io.convoy.plan.form.StepGlossary.say;
 
 import io.convoy.inventory.model.Counted;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
+import io.convoy.plan.model.KubernetesStep.AwaitReaper;
+import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
 import io.convoy.plan.model.KubernetesStep.CheckKubernetes;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
 import io.convoy.plan.model.KubernetesStep.CopySecrets;
 import io.convoy.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
@@ -15,8 +18,13 @@ import io.convoy.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
 import io.convoy.plan.model.KubernetesStep.Operator;
 import io.convoy.plan.model.KubernetesStep.PauseOperators;
+import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
+import io.convoy.plan.model.KubernetesStep.RebuildPods;
+import io.convoy.plan.model.KubernetesStep.Release;
+import io.convoy.plan.model.KubernetesStep.ReportReleases;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
+import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import java.util.List;
 
 /** The glossary's words for steps between two Kubernetes clusters. */
@@ -27,7 +35,9 @@ final class KubernetesGlossary {
     static void add() {
         before();
         clusters();
+        rebuilds();
         after();
+        aftercare();
     }
 
     private static void before() {
@@ -88,6 +98,32 @@ final class KubernetesGlossary {
                 ClearCluster.class,
                 s -> "Nothing is left of the K8ssandraCluster " + code(s.name())
                         + " on the old side; its volumes are deleted.");
+    }
+
+    private static void rebuilds() {
+        say(
+                RebuildPods.class,
+                s -> "Every pod of " + code(s.datacenter()) + " has copied its ranges from replicas in "
+                        + code(s.source()) + " that it chose itself.");
+        say(
+                ClearRebuildTask.class,
+                s -> "k8ssandra-operator has neither an order nor a task to rebuild " + code(s.datacenter()) + ".");
+        say(
+                RebuildByOperator.class,
+                s -> "The task by which k8ssandra-operator rebuilds " + code(s.datacenter()) + " from "
+                        + code(s.source()) + " has succeeded on every pod.");
+    }
+
+    private static void aftercare() {
+        say(
+                BackUpDatacenter.class,
+                s -> "Medusa has a complete backup of " + code(s.datacenter()) + " in its storage.");
+        say(AwaitReaper.class, s -> "Reaper runs on the new side.");
+        say(ScrapeMetrics.class, s -> "The evidence says which of the new pods answer with metrics.");
+        say(
+                ReportReleases.class,
+                s -> "The evidence says which of the Helm releases "
+                        + codes(s.releases().stream().map(Release::toString).toList()) + " are left on the old side.");
     }
 
     private static Object name(ApplyCluster step) {

@@ -113,6 +113,55 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
+    /**
+     * Every pod of a new datacenter has finished a plain rebuild that was begun through its Management API.
+     *
+     * @param datacenter as Cassandra calls it, like the source
+     */
+    record RebuildPods(String datacenter, String source) implements KubernetesStep {}
+
+    /** k8ssandra-operator has no order to rebuild this new datacenter, and no task of an earlier order is left. */
+    record ClearRebuildTask(String datacenter) implements KubernetesStep {}
+
+    /**
+     * k8ssandra-operator has rebuilt a new datacenter from another new one, and its task has succeeded on every pod.
+     *
+     * @param replicas of every keyspace of users in that datacenter; 0 where it has none there
+     */
+    record RebuildByOperator(String datacenter, String source, Map<String, Integer> replicas)
+            implements KubernetesStep {
+
+        public RebuildByOperator {
+            replicas = Collections.unmodifiableMap(new TreeMap<>(replicas));
+        }
+    }
+
+    /** Medusa has made a backup of a new datacenter, and has found it in its storage. */
+    record BackUpDatacenter(String datacenter) implements KubernetesStep {}
+
+    /** The Reaper of the new K8ssandraCluster runs. */
+    record AwaitReaper() implements KubernetesStep {}
+
+    /** Every new pod was asked for its metrics; the evidence names those that gave none. */
+    record ScrapeMetrics() implements KubernetesStep {}
+
+    /** The evidence says of each of these whether it is left on the old side. */
+    record ReportReleases(List<Release> releases) implements KubernetesStep {
+
+        public ReportReleases {
+            releases = List.copyOf(releases);
+        }
+    }
+
+    /** A release of Helm on the old Kubernetes cluster. */
+    record Release(String namespace, String name) {
+
+        @Override
+        public String toString() {
+            return namespace + "/" + name;
+        }
+    }
+
     /** Equal manifests have equal texts, in whatever order somebody has written them. */
     private static Map<String, Object> sorted(Map<String, Object> tree) {
         Map<String, Object> sorted = new TreeMap<>();

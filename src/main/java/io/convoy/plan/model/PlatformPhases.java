@@ -1,6 +1,9 @@
 package io.convoy.plan.model;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a platform does for the nodes of a Cassandra cluster that moves, where no provisioner starts and stops them. Woven into the plan
@@ -15,6 +18,8 @@ import java.util.List;
  * @param start the new nodes come up and join the ring; taken back, they are gone but may still be listed in it
  * @param detach taken after the point of no return, before the first keyspace gives up the old datacenter
  * @param retire the old nodes, which have left the ring, go with their data
+ * @param aftercare when only the new nodes are left
+ * @param filler empty where Convoy fills the new datacenters itself
  */
 public record PlatformPhases(
         String strategy,
@@ -25,7 +30,9 @@ public record PlatformPhases(
         List<StepDraft> prepare,
         List<StepDraft> start,
         List<StepDraft> detach,
-        List<StepDraft> retire) {
+        List<StepDraft> retire,
+        List<StepDraft> aftercare,
+        Optional<Filler> filler) {
 
     public PlatformPhases {
         findings = List.copyOf(findings);
@@ -35,5 +42,22 @@ public record PlatformPhases(
         start = List.copyOf(start);
         detach = List.copyOf(detach);
         retire = List.copyOf(retire);
+        aftercare = List.copyOf(aftercare);
     }
+
+    /** How a platform fills new datacenters in its own way. */
+    public interface Filler {
+
+        List<StepDraft> steps(Filling filling);
+    }
+
+    /**
+     * A new datacenter that keyspaces are replicated to, while tables cannot be dropped.
+     *
+     * @param sibling another new datacenter that has all of these keyspaces already
+     * @param replicas of every keyspace of users in the target; 0 where it has none there
+     * @param expected if all nodes copy at once
+     */
+    public record Filling(
+            String target, String source, Optional<String> sibling, Map<String, Integer> replicas, Duration expected) {}
 }

@@ -69,13 +69,13 @@ public record MovedTables(MoveRig rig, LabCluster source) {
         KEYSPACES.forEach(keyspace -> rig.link().anyCql().change("DROP KEYSPACE IF EXISTS " + keyspace));
     }
 
-    public void loseWritesOnTheThirdNode() {
+    public void loseWritesOnTheThirdNode(List<String> keyspaces) {
         setHints(false);
         LabNode third = source.nodes().get(2);
         third.stop();
-        write("stale", 0, STALE_ROWS, 8);
+        keyspaces.forEach(keyspace -> write(keyspace, 0, STALE_ROWS, 8));
         source.start(third);
-        assertThat(rig.ids("stale.t", third.address(), LOCAL_ONE)).isEmpty();
+        assertThat(rig.ids(keyspaces.get(0) + ".t", third.address(), LOCAL_ONE)).isEmpty();
     }
 
     public void setHints(boolean enabled) {

@@ -71,7 +71,6 @@ import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.plan.model.Replication;
 import io.convoy.plan.model.Step;
-import io.convoy.provision.NodeOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,7 +118,7 @@ class DatacenterMoveIT {
         source = TestLab.source();
         rig = new MoveRig(TestLab.CLUSTER, source.addresses());
         tables = new MovedTables(rig, source);
-        target = TestLab.lab().cassandra(TestLab.CLUSTER, orders());
+        target = TestLab.lab().cassandra(TestLab.CLUSTER, TestLab.inOneRack(NEW, RACK));
     }
 
     @AfterAll
@@ -208,7 +207,7 @@ class DatacenterMoveIT {
         rig.complete(
                 new EnsureSuperuserHandler(rig.links()), new EnsureSuperuser(MoveRig.OWN_ROLE, MoveRig.OWN_PASSWORD));
         tables.make();
-        tables.loseWritesOnTheThirdNode();
+        tables.loseWritesOnTheThirdNode(List.of("stale"));
         foreseen = Foreseen.of(rig, whatIsToCome());
         target.start();
 
@@ -567,19 +566,6 @@ class DatacenterMoveIT {
         Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
         assertThat(topology.members()).extracting(Member::datacenter).containsOnly(OLD);
         assertThat(topology.superusers()).doesNotContain(MoveRig.OWN_ROLE);
-    }
-
-    private static List<NodeOrder> orders() {
-        return TestLab.SOURCE.beside(NEW, "127.11.3", 3).orders().stream()
-                .map(order -> new NodeOrder(
-                        order.cluster(),
-                        order.node(),
-                        new NodeOrder.Placement(NEW, RACK, Optional.empty()),
-                        order.address(),
-                        order.software(),
-                        order.version(),
-                        order.settings()))
-                .toList();
     }
 
     /** What the cluster objects to; empty where it did as it was told. */

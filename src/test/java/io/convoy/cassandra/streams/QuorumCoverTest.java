@@ -1,8 +1,8 @@
 package io.convoy.cassandra.streams;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -8,14 +8,18 @@ import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.model.CassandraStep.JoinDatacenter;
+import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.plan.model.Replication;
 import io.convoy.plan.model.Step;
+import io.convoy.plan.model.StepDraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -62,6 +66,26 @@ class OperatedClusterTest {
                     .as("after undoing " + plan.steps().get(step).id())
                     .isEmpty();
         }
+    }
+
+    @Test
+    void theOperatorMayHaveAddedOnlySomeOfTheNewDatacentersButMayNotDropAnOldOne() {
+        Replication whole = Replication.perDatacenter(Map.of("dc_old", 3, "a", 1, "b", 2));
+        List<StepDraft> steps = Stream.<Step>of(
+                        new ApplyCluster(Map.of(), List.of()),
+                        new JoinDatacenter("a", Map.of()),
+                        new JoinDatacenter("b", Map.of()),
+                        new SetReplication("system_auth", whole))
+                .map(step -> StepDraft.of("provision", "step", "Step", step, Duration.ofSeconds(1)))
+                .toList();
+        ChangePlan two = new ChangePlan(
+                "fleet", plan.cluster(), plan.strategy(), "", List.of(), List.of(), StepDraft.numbered(steps));
+        ExpectedKeyspaces expected = new ExpectedKeyspaces(new Position(two, 0, Direction.FORWARD));
+
+        assertThat(expected.differences(Map.of("system_auth", whole.without("b"))))
+                .isEmpty();
+        assertThat(expected.differences(Map.of("system_auth", whole.without("dc_old"))))
+                .hasSize(1);
     }
 
     private void take(Step step) {

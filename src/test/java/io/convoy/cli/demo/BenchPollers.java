@@ -1,5 +1,6 @@
 package io.convoy.cli.demo;
 
+import static io.restassured.RestAssured.get;
 import io.convoy.cli.client.ConvoyClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /** Jobs that ask for a cluster's status, each over a connection of its own, in a thread that costs next to nothing. */
 final class BenchPollers implements AutoCloseable {
@@ -86,17 +87,25 @@ final class BenchPollers implements AutoCloseable {
                 connection.register(selector, SelectionKey.OP_READ);
             }
             while (times.size() < connections.size()) {
-                selector.select();
-                Set<SelectionKey> ready = selector.selectedKeys();
-                for (SelectionKey key : ready) {
-                    ((SocketChannel) key.channel()).read(answer.clear());
-                    key.cancel();
-                    times.add(System.nanoTime());
-                }
-                ready.clear();
+                selector.select(key -> {
+                    read((SocketChannel) key.channel());
+                    if (key.attach("answered") == null) {
+                        times.add(System.nanoTime());
+                    }
+                });
+                // Real jobs have machines of their own: the server does not pay for waking each of them.
+                LockSupport.parkNanos(1_000_000);
             }
         }
         return times;
+    }
+
+    private void read(SocketChannel connection) {
+        try {
+            connection.read(answer.clear());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

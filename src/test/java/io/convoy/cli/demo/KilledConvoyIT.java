@@ -17,13 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
  * A real cluster's whole story under a whole Convoy that is killed again and again: a plan that becomes stale, a rollback, and
- * a second migration to the end, while clients write, read and drop tables.
+ * a second migration to the end ({@code -Pnightly}), while clients write, read and drop tables.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
@@ -88,6 +89,7 @@ class KilledConvoyIT {
 
     @Test
     @Order(3)
+    @Tag("nightly")
     void theSecondMigrationSurvivesDeathsInAnAlterAndInADecommission() {
         convoy.approve(rig.unblockedPlan());
         convoy.startWave("again");
@@ -96,7 +98,7 @@ class KilledConvoyIT {
         convoy.kill();
         convoy.startAgain();
 
-        rig.cutOver(run);
+        convoy.cutOver(run, rig.clients());
         convoy.awaitStep(
                 run, "decommission-node", step -> !step.path("progress").isNull());
         convoy.kill();
@@ -111,6 +113,7 @@ class KilledConvoyIT {
 
     @Test
     @Order(4)
+    @Tag("nightly")
     void nothingWasLostAndNobodyWasRefused() {
         rig.nothingWasLostAndNobodyWasRefused();
     }

@@ -72,11 +72,12 @@ class LongPollBench {
     private static void report(List<Long> answers, long changed, long heap, long resident) {
         System.out.printf(
                 Locale.ROOT,
-                "BENCH %d long polls: %.1f MiB of heap and %.1f MiB of memory above idle; told of a change after p50 %d ms,"
+                "BENCH %d long polls: %.1f MiB of heap and %.1f MiB of memory above idle; the first was told after %d ms, p50 %d ms,"
                         + " p99 %d ms, the last %d ms%n",
                 answers.size(),
                 heap / 1024.0,
                 resident / 1024.0,
+                (answers.get(0) - changed) / 1_000_000,
                 (answers.get(answers.size() / 2) - changed) / 1_000_000,
                 (answers.get(answers.size() * 99 / 100) - changed) / 1_000_000,
                 (answers.get(answers.size() - 1) - changed) / 1_000_000);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** The real Cassandra cluster of {@code inventory/demo.yaml}, clients that write, read and drop tables, and a whole Convoy. */
 record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements AutoCloseable {
@@ -25,12 +26,13 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
         Lab lab = Lab.open(LabHome.standard(), place.lab());
         lab.clear();
         DemoSource source = new DemoSource(lab);
-        source.start();
-        source.fill(data);
-        TestConvoy convoy = new TestConvoy(
+        CompletableFuture<TestConvoy> starting = CompletableFuture.supplyAsync(() -> new TestConvoy(
                 place,
                 DemoSource.CLUSTER,
-                Map.of("ORDERS_CQL", DemoSource.operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", "only-for-this-test"));
+                Map.of("ORDERS_CQL", DemoSource.operatorSecret(), "CONVOY_CASSANDRA_PASSWORD", "only-for-this-test")));
+        source.start();
+        source.fill(data);
+        TestConvoy convoy = starting.join();
         convoy.importInventory(Path.of("inventory", "demo.yaml"));
         return new OrdersRig(lab, convoy, DemoSource.clients(convoy.client()));
     }
@@ -43,14 +45,6 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
     static boolean canBeApproved(JsonNode plan) {
         return TestConvoy.items(plan.at("/plan/findings"))
                 .noneMatch(finding -> finding.path("severity").asText().equals("BLOCKER"));
-    }
-
-    /** Answers for people from the step on that asks whether clients have been sent to the new datacenter. */
-    void cutOver(String run) {
-        JsonNode asked = convoy.awaitStep(run, "gate", step -> true);
-        clients.cutOver();
-        convoy.confirm(run, asked);
-        convoy.confirm(run, convoy.awaitStep(run, "point-of-no-return", step -> true));
     }
 
     void nothingWasLostAndNobodyWasRefused() {

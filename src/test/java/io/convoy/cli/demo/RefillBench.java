@@ -1,5 +1,6 @@
 package io.convoy.cli.demo;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.cli.client.ConvoyClient;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,7 +26,8 @@ class RefillBench {
 
     private static final Path PLACE = Path.of("target", "bench").toAbsolutePath();
     private static final int CLUSTERS = Integer.getInteger("bench.clusters", 60);
-    private static final int AT_ONCE = 5;
+    private static final int AT_ONCE = Integer.getInteger("bench.atOnce", 5);
+    private static final int SECONDS = Integer.getInteger("bench.seconds", 1);
 
     /** Each slot that was left, with the start that took it: both in the order in which they happened. */
     private static final String REFILLS = """
@@ -37,11 +40,19 @@ class RefillBench {
 
     @Test
     void refill() throws Exception {
-        measure(1);
-        measure(2);
+        measure(1, replicas -> {});
+        measure(2, replicas -> {});
     }
 
-    private static void measure(int instances) throws Exception {
+    @Test
+    void whileOneReplicaIsReplacedAndTheOtherIsLost() throws Exception {
+        measure(2, replicas -> {
+            replicas.get(0).replace();
+            replicas.get(1).kill();
+        });
+    }
+
+    private static void measure(int instances, Consumer<List<TestInstance>> trouble) throws Exception {
         new DemoPlace(PLACE).forgetServer();
         List<TestInstance> started = new ArrayList<>();
         try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE))) {
@@ -60,8 +71,16 @@ class RefillBench {
                             "waves",
                             List.of(Map.of("name", "all", "clusters", clusters.names()))));
             convoy.post("/waves/all/start", Map.of());
-            await().atMost(Duration.ofMinutes(5)).until(() -> millis(postgres).size() == CLUSTERS - AT_ONCE);
-            clusters.await();
+            await().atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> !millis(postgres).isEmpty());
+            trouble.accept(started);
+            assertThat(millis(postgres))
+                    .as("slots that were refilled before the trouble was over")
+                    .hasSizeLessThan(CLUSTERS - AT_ONCE);
+            await().atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> millis(postgres).size() == CLUSTERS - AT_ONCE);
             report(instances, millis(postgres));
         } finally {
             started.forEach(TestInstance::close);
@@ -79,7 +98,7 @@ class RefillBench {
                         labels: {pretend: PT%dS}
                         datacenters: [{name: old, racks: [{name: r1, nodes: 3}]}]
                         target: {strategy: pretend}
-                    """.formatted(number, 1 + number % 4));
+                    """.formatted(number, SECONDS + number % (4 * SECONDS)));
         }
         return text.toString();
     }

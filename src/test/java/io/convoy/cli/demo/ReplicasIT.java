@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two replicas carry 200 runs and answer a customer's job, while one is replaced as in a rolling update and the other one is lost. */
+/**
+ * Two replicas carry 200 runs and answer a customer's job, while one is replaced as in a rolling update and the other one is lost. Both begin
+ * as the build that {@code -Dconvoy.older.jar} names, where it names one.
+ */
 @Tag("nightly")
 @Timeout(1800)
 class ReplicasIT {
@@ -66,7 +69,10 @@ class ReplicasIT {
     private static TestInstance replica(String name, TestPostgres postgres, KillWorld world) {
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.putAll(world.environment());
-        return new TestInstance(PLACE.resolve(name), environment);
+        return new TestInstance(
+                Path.of(System.getProperty("convoy.older.jar", DemoServer.jar().toString())),
+                PLACE.resolve(name),
+                environment);
     }
 
     /** Asks each replica, and the other one where that fails, as a job behind a Service does that tries twice. */

@@ -88,6 +88,8 @@ class SchedulerBench {
 
     @Test
     void latenessOfConvoy() throws Exception {
+        // As ./convoy up has it.
+        System.setProperty("convoy.demo.compiler", "4");
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.put("KILL_HOOK", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
         environment.put("CONVOY_NODE_STATUS_EVERY", "off");

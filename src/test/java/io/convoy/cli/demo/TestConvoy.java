@@ -103,11 +103,25 @@ final class TestConvoy implements AutoCloseable {
                 .isPresent());
     }
 
-    /** Until a step of that kind has begun; a short one may have ended, too, before anybody looks. */
+    /** Until a step of that kind or name has begun; a short one may have ended, too, before anybody looks. */
     void awaitBegun(String run, String kind) {
         awaitRun(run, seen -> items(seen.path("steps"))
-                .anyMatch(step ->
-                        isOf(kind, step) && !step.path("status").asText().equals("PENDING")));
+                .anyMatch(step -> (isOf(kind, step) || step.path("id").asText().endsWith("-" + kind))
+                        && !step.path("status").asText().equals("PENDING")));
+    }
+
+    void killAt(String run, String kind) {
+        awaitBegun(run, kind);
+        kill();
+        startAgain();
+    }
+
+    /** Answers for people from the step on that asks whether clients have been sent to the new datacenter. */
+    void cutOver(String run, DemoUsers clients) {
+        JsonNode asked = awaitStep(run, "gate", step -> true);
+        clients.cutOver();
+        confirm(run, asked);
+        confirm(run, awaitStep(run, "point-of-no-return", step -> true));
     }
 
     /** The run when it stands still. */
@@ -154,7 +168,7 @@ final class TestConvoy implements AutoCloseable {
     private JsonNode awaitRun(String run, Predicate<JsonNode> wish) {
         return await().atMost(LONGEST_STEP)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(200))
+                .pollInterval(Duration.ofMillis(400))
                 .until(() -> needingNobody(client().get("/runs/" + run)), wish);
     }
 

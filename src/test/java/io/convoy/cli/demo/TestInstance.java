@@ -16,9 +16,14 @@ public final class TestInstance implements AutoCloseable {
     private DemoServer server;
 
     public TestInstance(Path directory, Map<String, String> environment) {
+        this(DemoServer.jar(), directory, environment);
+    }
+
+    /** Of another build, until it is started again. */
+    public TestInstance(Path jar, Path directory, Map<String, String> environment) {
         this.place = new DemoPlace(directory);
         this.environment = environment;
-        this.server = DemoServer.start(place, port, environment);
+        this.server = DemoServer.start(jar, place, port, environment);
     }
 
     public ConvoyClient client() {

@@ -10,13 +10,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -144,6 +147,26 @@ public final class TestStores {
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** The {@code data} of a Kubernetes secret with a key, and the certificate of another one to believe. */
+    public Map<String, String> secret(String key, String believed) throws GeneralSecurityException {
+        return Map.of(
+                "tls.key",
+                        pem(
+                                "PRIVATE KEY",
+                                open(key).getKey(key, PASSWORD.toCharArray()).getEncoded()),
+                "tls.crt", pem("CERTIFICATE", open(key).getCertificate(key).getEncoded()),
+                "ca.crt",
+                        pem(
+                                "CERTIFICATE",
+                                open(believed).getCertificate(believed).getEncoded()));
+    }
+
+    private static String pem(String kind, byte[] content) {
+        String text = "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                .formatted(kind, Base64.getMimeEncoder().encodeToString(content));
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     KeyStore open(String name) {

@@ -1,16 +1,28 @@
 package io.convoy.kubernetes.client;
 
+import java.nio.charset.StandardCharsets;
 import io.convoy.base.ByteSize;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The old and the new Kubernetes cluster of {@code inventory/k8ssandra.yaml}, in memory. */
 public final class TestSides implements KubernetesClusters {
@@ -23,10 +35,52 @@ public final class TestSides implements KubernetesClusters {
         return access.context().equals(Optional.of("old")) ? old : fresh;
     }
 
+    /** Puts a cluster with these options on the new side; its datacenter {@code dc_new} has a pod and a rack for each address. */
+    public void arrive(Map<String, Object> options, String... addresses) {
+        Map<String, Object> cassandra = new HashMap<>(options);
+        cassandra.put(
+                "datacenters",
+                List.of(Map.of(
+                        "metadata", Map.of("name", "dc-new"), "datacenterName", "dc_new", "size", addresses.length)));
+        Map<String, Object> pods = new HashMap<>();
+        for (String address : addresses) {
+            pods.put("pod-" + pods.size(), Map.of("ip", address, "rack", "r" + pods.size()));
+        }
+        put(ResourceKind.K8SSANDRA_CLUSTER, "orders", Map.of("spec", Map.of("cassandra", cassandra)));
+        put(ResourceKind.CASSANDRA_DATACENTER, "dc-new", Map.of("status", Map.of("nodeStatuses", pods)));
+    }
+
+    /** Creates or changes a resource on the new side. */
+    public void put(ResourceKind kind, String name, Map<String, ?> rest) {
+        fresh.apply(
+                kind,
+                new Resource(Map.of("kind", kind.word(), "metadata", Map.of("name", name, "namespace", "orders"))));
+        fresh.change(kind, "orders", name, rest);
+    }
+
+    public static StepContext context() {
+        return new StepContext(
+                new RunId(new UUID(0, 1)),
+                new StepId("010-a"),
+                RunState.Direction.FORWARD,
+                orders(),
+                1,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                Optional.empty());
+    }
+
     /** The cluster {@code orders} of that inventory. */
     public static Cluster orders() {
+        return orders("");
+    }
+
+    /** With more keys in the place where it goes. */
+    public static Cluster orders(String more) {
         try {
-            byte[] file = Files.readAllBytes(Path.of("inventory", "k8ssandra.yaml"));
+            byte[] file = Files.readString(Path.of("inventory", "k8ssandra.yaml"))
+                    .replace("context: new,", "context: new, " + more)
+                    .getBytes(StandardCharsets.UTF_8);
             return new InventoryReader(ByteSize.parse("1MiB"))
                     .read(file, ImportFormat.YAML, Fleet.DEFAULT_NAME)
                     .clusters()

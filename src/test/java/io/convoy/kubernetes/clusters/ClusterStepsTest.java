@@ -2,10 +2,7 @@ package io.convoy.kubernetes.clusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.base.RunId;
-import io.convoy.base.StepId;
 import io.convoy.execution.run.Outcome;
-import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.KubernetesAccess;
@@ -25,11 +22,9 @@ import io.convoy.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.provision.DiscardGuard;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** What the steps do, with controllers that the test plays. */
@@ -55,15 +50,7 @@ class ClusterStepsTest {
                             List.of(Map.of("metadata", Map.of("name", "dc-new"), "size", 3)))));
 
     private final TestSides sides = new TestSides();
-    private final StepContext context = new StepContext(
-            new RunId(new UUID(0, 1)),
-            new StepId("010-a"),
-            Direction.FORWARD,
-            TestSides.orders(),
-            1,
-            Instant.EPOCH,
-            Instant.EPOCH,
-            Optional.empty());
+    private final StepContext context = TestSides.context();
 
     @Test
     void theNewClusterIsAppliedOnceAndFollowedUntilItsOperatorsSayReady() {

@@ -9,6 +9,7 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
+import io.convoy.plan.model.StepDraft;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,42 @@ class KubernetesFindingsTest {
     void anOrdinaryClusterHasNoBlocker() {
         assertThat(blockers()).isEmpty();
         assertThat(findings()).anyMatch(finding -> finding.message().contains("Reaper comes along"));
+    }
+
+    @Test
+    void whatComesAlongIsLookedAfterAtTheEnd() {
+        assertThat(AftercareSteps.of(move(Resource.EMPTY)))
+                .extracting(StepDraft::word)
+                .containsExactly("await-reaper");
+
+        old(Map.of(
+                "medusa",
+                Map.of(),
+                "reaper",
+                Map.of("reaperRef", Map.of("name", "shared")),
+                "cassandra",
+                Map.of("telemetry", Map.of("prometheus", Map.of("enabled", true)))));
+
+        assertThat(AftercareSteps.of(move(Resource.EMPTY)))
+                .extracting(StepDraft::word)
+                .containsExactly("back-up-dc_new", "scrape-metrics");
+    }
+
+    @Test
+    void nodesOfAStandardRebuildKeepTheirOptionsAndCanResumeIt() {
+        old(Map.of("cassandra", Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", List.of("-Da=b"))))));
+        KubernetesMove move = new KubernetesMove(
+                TestSides.orders("rebuild: standard,"), move(Resource.EMPTY).view(), Resource.EMPTY);
+
+        Resource datacenter = move.manifest()
+                .orElseThrow()
+                .list("spec", "cassandra", "datacenters")
+                .get(0);
+
+        assertThat(datacenter.texts("config", "jvmOptions", "additionalOptions"))
+                .containsExactly("-Da=b", "-Dcassandra.reset_bootstrap_progress=false");
+        assertThat(KubernetesFindings.of(move))
+                .anyMatch(finding -> finding.message().contains("can miss rows"));
     }
 
     @Test

@@ -202,4 +202,27 @@ class RealKubernetesIT {
         assertThat(meanwhile).isInstanceOf(Outcome.Waiting.class);
         await().atMost(Duration.ofMinutes(2)).until(step::get, Outcome.Done.class::isInstance);
     }
+
+    @Test
+    void aStepWaitsWhileItsTokenHasExpiredAndGoesOnWithANewOne() throws IOException {
+        ObjectNode account = JsonNodeFactory.instance.objectNode();
+        account.putObject("metadata").put("name", "mover");
+        lab.oldCluster().api().createIfAbsent(ResourceKind.SERVICE_ACCOUNT.in("orders"), account);
+        String before = Files.readString(lab.kubeconfig());
+        try {
+            assertThat(askWithTokenFor(Duration.ofMinutes(-10), before).toString())
+                    .startsWith("Waiting")
+                    .contains("renew the token");
+            assertThat(askWithTokenFor(Duration.ofHours(1), before)).isInstanceOf(Outcome.Done.class);
+        } finally {
+            Files.writeString(lab.kubeconfig(), before);
+        }
+    }
+
+    private static Outcome askWithTokenFor(Duration life, String kubeconfig) throws IOException {
+        String token = lab.oldCluster().tokenOf("orders", "mover", life);
+        Files.writeString(lab.kubeconfig(), kubeconfig.replaceFirst("token: \"[^\"]*", "token: \"" + token));
+        return PatientLook.patiently(
+                () -> Outcome.done(Sides.of(orders, clusters).old().api().version()));
+    }
 }

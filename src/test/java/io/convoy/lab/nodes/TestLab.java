@@ -4,7 +4,10 @@ import io.convoy.base.ClusterName;
 import io.convoy.lab.cassandraclients.ClientRoute;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.software.LabHome;
+import io.convoy.provision.NodeOrder;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The one lab of a test JVM: a source cluster that tests share, started when first asked for and ended with the JVM. */
@@ -74,5 +77,19 @@ public final class TestLab {
     /** An ordinary role's way in, through the source. */
     public static ClientRoute application() {
         return LabAccounts.application(SOURCE.addresses(), SOURCE.datacenter());
+    }
+
+    /** Three nodes beside the source. */
+    public static List<NodeOrder> inOneRack(String datacenter, String rack) {
+        return SOURCE.beside(datacenter, "127.11.3", 3).orders().stream()
+                .map(order -> new NodeOrder(
+                        order.cluster(),
+                        order.node(),
+                        new NodeOrder.Placement(datacenter, rack, Optional.empty()),
+                        order.address(),
+                        order.software(),
+                        order.version(),
+                        order.settings()))
+                .toList();
     }
 }

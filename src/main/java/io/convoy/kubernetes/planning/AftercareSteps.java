@@ -1,0 +1,70 @@
+package io.convoy.kubernetes.planning;
+
+import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.plan.model.KubernetesStep.AwaitReaper;
+import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
+import io.convoy.plan.model.KubernetesStep.Release;
+import io.convoy.plan.model.KubernetesStep.ReportReleases;
+import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.StepDraft;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Shows that what the cluster had beside Cassandra works in its new place, and names what is left in the old one. Pure. */
+final class AftercareSteps {
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Duration LONGEST_BACKUP = Duration.ofDays(3);
+
+    private AftercareSteps() {}
+
+    static List<StepDraft> of(KubernetesMove move) {
+        List<StepDraft> steps = new ArrayList<>();
+        move.manifest().map(K8ssandraCluster::new).ifPresent(cluster -> {
+            if (cluster.hasMedusa()) {
+                cluster.datacenters().forEach(datacenter -> steps.add(backUp(datacenter.cassandraName())));
+            }
+            if (cluster.hasOwnReaper()) {
+                steps.add(step("await-reaper", "Wait until Reaper runs on the new side", new AwaitReaper())
+                        .because("Without repairs deleted rows come back after gc_grace_seconds."));
+            }
+            if (cluster.datacenters().stream()
+                    .anyMatch(datacenter -> datacenter.metricsPort().isPresent())) {
+                steps.add(step("scrape-metrics", "Ask the new pods for their metrics", new ScrapeMetrics())
+                        .because("No alert fires for a node that has no metrics."));
+            }
+        });
+        List<Release> releases = releases(move);
+        if (!releases.isEmpty()) {
+            steps.add(
+                    step("report-releases", "List the Helm releases of the old side", new ReportReleases(releases))
+                            .because(
+                                    "An upgrade of a release that is left creates its resources anew. Convoy uninstalls none."));
+        }
+        return steps;
+    }
+
+    private static StepDraft backUp(String datacenter) {
+        return step("back-up-" + datacenter, "Back " + datacenter + " up with Medusa", new BackUpDatacenter(datacenter))
+                .because("Backups of the old datacenters cannot be restored under this name.")
+                .within(LONGEST_BACKUP);
+    }
+
+    private static List<Release> releases(KubernetesMove move) {
+        return Stream.concat(
+                        move.old().flatMap(cluster -> cluster.resource().release()).stream(),
+                        move.view().stream()
+                                .flatMap(view -> view.old().operators().stream())
+                                .flatMap(operator -> operator.release().stream()))
+                .distinct()
+                .toList();
+    }
+
+    private static StepDraft step(String word, String title, Step apply) {
+        return StepDraft.of("aftercare", word, title, apply, MINUTE)
+                .notUndone("This step comes after the point of no return.");
+    }
+}

@@ -1,0 +1,84 @@
+package io.convoy.kubernetes.planning;
+
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.plan.model.CassandraStep.DeliverHints;
+import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
+import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
+import io.convoy.plan.model.KubernetesStep.RebuildPods;
+import io.convoy.plan.model.PlatformPhases;
+import io.convoy.plan.model.PlatformPhases.Filling;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.StepDraft;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Fills new datacenters as K8ssandra does: the first one through the Management API of its pods, since its operator takes no old
+ * datacenter as a source, and every further one by that operator, from the first. Pure.
+ */
+record StandardRebuild(KubernetesMove move) implements PlatformPhases.Filler {
+
+    private static final String PHASE = "rebuild";
+    private static final Duration MOMENT = Duration.ofSeconds(10);
+
+    @Override
+    public List<StepDraft> steps(Filling filling) {
+        return filling.sibling()
+                .map(sibling -> List.of(clear(filling.target()), byOperator(filling, sibling)))
+                .orElseGet(() -> List.of(byPods(filling)));
+    }
+
+    private StepDraft byPods(Filling filling) {
+        int racks = planned(filling).racks().size();
+        return rebuild(
+                        filling,
+                        "through the Management API",
+                        new RebuildPods(filling.target(), filling.source()),
+                        racks)
+                .because(
+                        "The inventory asks for a standard rebuild. One rack after the other, each pod copies its ranges"
+                                + " from the nearest replica, and may miss rows that only a quorum had.");
+    }
+
+    private static StepDraft clear(String target) {
+        ClearRebuildTask clear = new ClearRebuildTask(target);
+        return StepDraft.of(
+                        PHASE, "clear-task-" + target, "Remove the earlier rebuild task of " + target, clear, MOMENT)
+                .because("k8ssandra-operator would take a finished task of the same name for the new one, and copy"
+                        + " nothing.")
+                .undoneBy(clear, "With its order the operator would give the keyspaces their new replicas back.");
+    }
+
+    private StepDraft byOperator(Filling filling, String sibling) {
+        Step step = new RebuildByOperator(filling.target(), sibling, filling.replicas());
+        return rebuild(
+                        filling,
+                        "from " + sibling + " by its operator",
+                        step,
+                        planned(filling).nodeCount())
+                .because("The operator rebuilds one pod after the other, and calls the rebuild finished even if each of"
+                        + " them has failed. Convoy reads the result of every pod from the task.");
+    }
+
+    private static StepDraft rebuild(Filling filling, String how, Step step, int turns) {
+        String target = filling.target();
+        return StepDraft.of(
+                        PHASE,
+                        "rebuild-" + target,
+                        "Rebuild " + target + " " + how,
+                        step,
+                        filling.expected().multipliedBy(turns))
+                .undoneBy(
+                        new DeliverHints(target),
+                        "The copies are deleted with the new nodes, which first deliver writes that old ones missed.");
+    }
+
+    private Datacenter planned(Filling filling) {
+        return move.planned().stream()
+                .map(TargetDatacenter::datacenter)
+                .filter(datacenter -> datacenter.name().equals(filling.target()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,53 @@
+package io.convoy.kubernetes.rebuild;
+
+import io.convoy.execution.run.Progress;
+import io.convoy.kubernetes.model.Resource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+
+/** A CassandraTask that rebuilds a datacenter. It is complete when every pod has had its turn, also where all have failed. Pure. */
+record RebuildTask(Resource resource) {
+
+    String uid() {
+        return resource.text("metadata", "uid").orElse("");
+    }
+
+    boolean hasEnded() {
+        return resource.isTrue("Complete") || resource.has("status", "completionTime");
+    }
+
+    /** Why one that has ended has not filled so many pods from that source; pods' own words are on further lines. */
+    Optional<String> fault(int pods, String source) {
+        String errors = resource.entries("status", "podStatuses").entrySet().stream()
+                .filter(pod -> pod.getValue().text("status").equals(Optional.of("ERROR")))
+                .map(pod -> "\n" + pod.getKey() + ": "
+                        + pod.getValue().text("error").orElse("no reason is given"))
+                .collect(Collectors.joining());
+        if (!errors.isEmpty() || resource.isTrue("Failed") || count("failed") > 0 || count("succeeded") < pods) {
+            return Optional.of("has failed: " + share(pods) + errors);
+        }
+        return resource.list("spec", "jobs").stream()
+                .flatMap(job -> job.text("args", "source_datacenter").stream())
+                .filter(used -> !used.equals(source))
+                .findFirst()
+                .map(used -> "has copied from " + used + ", not from " + source);
+    }
+
+    Progress progress(int pods) {
+        List<Progress.Part> parts = resource.entries("status", "podStatuses").entrySet().stream()
+                .map(pod -> new Progress.Part(
+                        pod.getKey(), pod.getValue().text("status").orElse(""), OptionalDouble.empty()))
+                .toList();
+        return Progress.of(share(pods), (double) count("succeeded") / Math.max(1, pods), parts);
+    }
+
+    private String share(int pods) {
+        return count("succeeded") + " of " + pods + " pods are rebuilt";
+    }
+
+    private int count(String result) {
+        return resource.number("status", result).orElse(0);
+    }
+}

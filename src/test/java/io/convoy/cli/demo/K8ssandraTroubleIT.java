@@ -1,0 +1,121 @@
+package io.convoy.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.cli.output.RunView;
+import io.convoy.lab.k8ssandra.K8ssandraLab;
+import io.convoy.lab.kubernetes.KubernetesApi;
+import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.kubernetes.ResourceKind;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/** A K8ssandra cluster of two datacenters moves to the point of no return and back, then in its operator's own way while all goes wrong. */
+@Tag("nightly")
+@Timeout(2400)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class K8ssandraTroubleIT {
+
+    private static final String EAST = "      - {name: dc-east, racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}]}\n";
+    private static final String NEW_EAST =
+            "        - {name: dc-east2, replaces: dc-east, racks: [{name: r1, nodes: 1}]}\n";
+
+    private static ShopRig rig;
+
+    @BeforeAll
+    static void startEverything() throws IOException {
+        rig = ShopRig.start(List.of("dc-old", "dc-east"), inventory());
+    }
+
+    private static String inventory() throws IOException {
+        return ShopRig.inventory()
+                .replace("      - {name: dc-old", EAST + "      - {name: dc-old")
+                .replace("        - {name: dc-new", NEW_EAST + "        - {name: dc-new");
+    }
+
+    @AfterAll
+    static void endEverything() {
+        rig.close();
+    }
+
+    @Test
+    @Order(1)
+    void itMovesBackFromTheCutover() {
+        JsonNode plan = rig.unblockedPlan();
+        rig.begin(plan);
+
+        rig.endsAsItBegan(plan);
+    }
+
+    @Test
+    @Order(2)
+    void itArrivesThoughConvoyIsKilledInEachPhaseAndPodsFailAndKubernetesIsAway() throws IOException {
+        TestConvoy convoy = rig.convoy();
+        K8ssandraLab kubernetes = rig.shop().kubernetes();
+        String standard = inventory().replace("context: new,", "context: new, rebuild: standard,");
+        convoy.importInventory(rig.shop().completed(standard).getBytes(StandardCharsets.UTF_8));
+        String run = rig.begin(rig.unblockedPlan());
+
+        convoy.killAt(run, "pause-operators");
+        convoy.killAt(run, "apply-cluster");
+        isAwayForTwoMinutes(kubernetes.servers().newCluster(), run);
+        convoy.awaitBegun(run, "join-datacenter");
+        kubernetes.operators().breakRebuildOf("shop-dc-east2-r1-sts-0");
+        kubernetes.operators().breakRebuildOf("shop-dc-new-r2-sts-0");
+        convoy.killAt(run, "rebuild-pods");
+        convoy.killAt(run, "replicate-shop-2");
+        convoy.killAt(run, "rebuild-by-operator");
+        convoy.awaitBegun(run, "gate");
+        somebodyScalesAnOperatorUp(kubernetes.old(), run);
+        rig.users().cutOver();
+        assertThat(convoy.finishKilledInEachPhase(run, Map.of())).contains("cutover", "retirement");
+
+        rig.endsOnTheNewSide();
+        assertThat(convoy.client().get("/runs/" + run).toString())
+                .contains("The rebuild failed on shop-dc-east2-r1-sts-0")
+                .contains("The task dc-new-rebuild has failed: 1 of 2 pods are rebuilt")
+                .contains("The task dc-new-rebuild has rebuilt 2 pods from dc-east2")
+                .contains("The Helm release k8ssandra-operator/k8ssandra-operator is left");
+    }
+
+    private static void isAwayForTwoMinutes(KubernetesCluster cluster, String run) {
+        cluster.stop();
+        await().atMost(Duration.ofMinutes(5))
+                .during(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(
+                        () -> rig.convoy().client().get("/runs/" + run),
+                        seen -> !RunView.stands(seen) && seen.toString().contains("(context new) does not answer"));
+        cluster.start();
+    }
+
+    /** Whichever looks first tells of it: the monitor in the log, or the run, which then asks for a person. */
+    private static void somebodyScalesAnOperatorUp(KubernetesApi old, String run) {
+        ObjectNode change = JsonNodeFactory.instance.objectNode();
+        change.putObject("spec").put("replicas", 1);
+        old.merge(ResourceKind.DEPLOYMENT.at("k8ssandra-operator", "k8ssandra-operator-cass-operator"), change);
+
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            assertThat(rig.oldOperators()).containsOnly(0);
+            assertThat(ShopRig.PLACE.serverLog()).content().contains("is moving, and is paused again");
+        });
+        if (RunView.stands(rig.convoy().client().get("/runs/" + run))) {
+            rig.convoy().client().post("/runs/" + run + "/retry", Map.of());
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.convoy.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.base.ByteSize;
+import io.convoy.cli.output.RunView;
+import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.nodes.TestKafka;
+import io.convoy.lab.nodes.TestLab;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, its clients, and a whole Convoy. */
+record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements AutoCloseable {
+
+    static final DemoPlace PLACE = new DemoPlace(Path.of("target").toAbsolutePath());
+    static final Duration LONGEST = Duration.ofMinutes(15);
+
+    /** Fails where there is no API server, and says how to get one. */
+    static ShopRig start(List<String> datacenters, String inventory) throws IOException {
+        TestLab.rest();
+        TestKafka.discard();
+        PLACE.forgetServer();
+        DemoShop shop = new DemoShop(TestLab.lab(), PLACE, datacenters);
+        CompletableFuture<TestConvoy> starting =
+                CompletableFuture.supplyAsync(() -> new TestConvoy(PLACE, DemoShop.CLUSTER, shop.secrets()));
+        shop.start();
+        shop.fill(ByteSize.parse("8MiB"));
+        TestConvoy convoy = starting.join();
+        convoy.importInventory(shop.completed(inventory).getBytes(StandardCharsets.UTF_8));
+        return new ShopRig(shop, convoy, shop.use(convoy.client()));
+    }
+
+    static String inventory() throws IOException {
+        return Files.readString(Path.of("inventory", "demo-k8ssandra.yaml"));
+    }
+
+    /** A job that changes the schema just now is in the way of a plan, and gone a moment later. */
+    JsonNode unblockedPlan() {
+        return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
+    }
+
+    /** Answers with the id of the run. */
+    String begin(JsonNode plan) {
+        int number = convoy.client()
+                        .get("/runs?cluster=" + DemoShop.CLUSTER)
+                        .path("items")
+                        .size()
+                + 1;
+        convoy.approve(plan);
+        convoy.startWave("attempt-" + number);
+        return convoy.run(number);
+    }
+
+    /** Plays the people of the newest run; they roll it back at the point of no return. */
+    void endsAsItBegan(JsonNode plan) {
+        follow(true, "ROLLED_BACK");
+        assertThat(oldOperators()).containsOnly(1);
+        assertThat(shop.kubernetes().leftOnTheNewSide()).isEmpty();
+        // The old operators put Cassandra's own keyspaces back as they want them.
+        await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.changed(plan, convoy.plan()), List::isEmpty);
+    }
+
+    void endsOnTheNewSide() {
+        follow(false, "SUCCEEDED");
+        assertThat(shop.independentLook(false)).isEmpty();
+        assertThat(oldOperators()).containsOnly(1);
+        assertThat(users.verdict(false).fault()).isEmpty();
+        assertThat(convoy.auditIsIntact()).isTrue();
+    }
+
+    private void follow(boolean rollBack, String state) {
+        DemoRun run = new DemoRun(convoy.client(), DemoShop.CLUSTER.value(), users, rollBack);
+        JsonNode end = await().atMost(LONGEST)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> run.look(false), seen -> seen.filter(RunView::stands)
+                        .isPresent())
+                .orElseThrow();
+        assertThat(end.path("state").asText()).as(end.path("reason").asText()).isEqualTo(state);
+    }
+
+    /** The replicas of each. */
+    List<Integer> oldOperators() {
+        return shop.kubernetes().old().list(ResourceKind.DEPLOYMENT.everywhere()).stream()
+                .map(operator -> operator.at("/spec/replicas").asInt())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        users.close();
+        convoy.close();
+        shop.close();
+        TestLab.lab().directory().nodes().stream()
+                .filter(node -> node.description().cluster().equals(DemoShop.CLUSTER.value()))
+                .forEach(LabNode::retire);
+    }
+}

@@ -1,0 +1,127 @@
+package io.convoy.kubernetes.aftercare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepMemory;
+import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.plan.model.KubernetesStep.AwaitReaper;
+import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
+import io.convoy.plan.model.KubernetesStep.Release;
+import io.convoy.plan.model.KubernetesStep.ReportReleases;
+import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** With a Medusa, a Reaper and a Helm that the test plays. */
+class AftercareTest {
+
+    private static final String POD = "127.83.9.2";
+
+    private final TestSides sides = new TestSides();
+    private final StepContext context = TestSides.context();
+
+    @BeforeEach
+    void arrive() {
+        sides.arrive(Map.of("telemetry", Map.of("prometheus", Map.of("enabled", true))), POD, "127.83.9.3");
+    }
+
+    @Test
+    void aBackupCountsWhenMedusaListsAllItsNodesAndAFailedOneIsMadeAnew() {
+        StepMemory<BackUpDatacenterHandler.Failures> memory = new StepMemory<>(Optional.empty());
+        Supplier<Outcome> look =
+                () -> new BackUpDatacenterHandler(sides).advance(new BackUpDatacenter("dc_new"), context, memory);
+        look.get();
+        look.get();
+        assertThat(jobs()).singleElement().satisfies(job -> assertThat(job.text("spec", "cassandraDatacenter"))
+                .contains("dc-new"));
+
+        finish(ResourceKind.MEDUSA_BACKUP_JOB, 0, "failed", List.of("pod-1"));
+        assertThat(look.get().toString()).startsWith("Failed").contains("failed on pod-1");
+        look.get();
+        finish(ResourceKind.MEDUSA_BACKUP_JOB, 1, "finished", List.of("pod-0", "pod-1"));
+        assertThat(look.get()).isInstanceOf(Outcome.Waiting.class);
+        finish(ResourceKind.MEDUSA_BACKUP, 1, "finishedNodes", 1);
+        assertThat(look.get().toString()).startsWith("Failed").contains("1 of 2 nodes");
+        look.get();
+        finish(ResourceKind.MEDUSA_BACKUP, 2, "finishedNodes", 2);
+
+        assertThat(look.get().toString()).startsWith("Done").contains("2 of 2 nodes");
+    }
+
+    private void finish(ResourceKind kind, int job, String key, Object value) {
+        sides.put(
+                kind,
+                jobs().get(job).name(),
+                Map.of("status", Map.of("finishTime", "2026-01-01T00:00:00Z", key, value)));
+    }
+
+    private List<Resource> jobs() {
+        return sides.fresh.list(ResourceKind.MEDUSA_BACKUP_JOB, "orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',Waiting", "Configuring,Waiting", "Running,Done"})
+    void reaperIsWaitedFor(String progress, String outcome) {
+        sides.put(
+                ResourceKind.K8SSANDRA_CLUSTER,
+                "orders",
+                Map.of(
+                        "status",
+                        Map.of("datacenters", Map.of("dc-new", Map.of("reaper", Map.of("progress", progress))))));
+
+        assertThat(new AwaitReaperHandler(sides)
+                        .advance(new AwaitReaper(), context)
+                        .toString())
+                .startsWith(outcome);
+    }
+
+    @Test
+    void aPodWithoutMetricsIsNamed() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(POD, 9000), 0);
+        server.createContext("/metrics", call -> {
+            try (call) {
+                call.sendResponseHeaders(200, 0);
+                call.getResponseBody().write("# TYPE up gauge\nup 1\n".getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        server.start();
+        try {
+            StepMemory<ScrapeMetricsHandler.Scraped> memory = new StepMemory<>(Optional.empty());
+            ScrapeMetricsHandler handler = new ScrapeMetricsHandler(sides);
+            handler.advance(new ScrapeMetrics(), context, memory);
+
+            assertThat(handler.advance(new ScrapeMetrics(), context, memory).toString())
+                    .startsWith("Done")
+                    .contains("pod-0 shows metrics", "pod-1 showed Convoy NO metrics");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void aReleaseIsCalledGoneOnlyWhereHelmsRecordsWereRead() {
+        Map<String, String> labels = Map.of("owner", "helm", "name", "a", "status", "deployed");
+        sides.old.put(
+                Map.of("kind", "Secret", "metadata", Map.of("name", "a.v1", "namespace", "orders", "labels", labels)));
+        ReportReleases step = new ReportReleases(List.of(new Release("orders", "a"), new Release("orders", "b")));
+        ReportReleasesHandler handler = new ReportReleasesHandler(sides);
+
+        assertThat(handler.advance(step, context).toString()).contains("orders/a is left", "orders/b is gone");
+        sides.old.allow(permission -> permission.kind() != ResourceKind.SECRET);
+        assertThat(handler.advance(step, context).toString()).contains("orders/b may be left");
+    }
+}
