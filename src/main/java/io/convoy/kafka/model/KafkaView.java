@@ -46,14 +46,19 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
 
     /** Whether a partition that nobody is moving has a replica that lags, on a broker that is alive. */
     public boolean hasLaggingReplicas() {
+        return anyLagging().isPresent();
+    }
+
+    /** One such partition. */
+    public Optional<PartitionState> anyLagging() {
         Set<BrokerId> alive = brokers.stream().map(LiveBroker::id).collect(Collectors.toSet());
-        return partitions.stream()
-                .map(PartitionState::replicas)
-                .filter(replicas -> !replicas.isBeingReassigned()
-                        && replicas.inSync().size() < replicas.assigned().size())
-                .anyMatch(replicas -> replicas.assigned().stream()
-                        .anyMatch(broker ->
-                                alive.contains(broker) && !replicas.inSync().contains(broker)));
+        return partitions.stream().filter(partition -> lags(partition.replicas(), alive)).findFirst();
+    }
+
+    private static boolean lags(Replicas replicas, Set<BrokerId> alive) {
+        return !replicas.isBeingReassigned()
+                && replicas.inSync().size() < replicas.assigned().size()
+                && replicas.assigned().stream().anyMatch(broker -> alive.contains(broker) && !replicas.inSync().contains(broker));
     }
 
     /**

@@ -41,6 +41,10 @@ record ReassignmentRound(
 
     private static final Duration LATER = Duration.ofSeconds(10);
 
+    ReassignmentRound seeing(KafkaView other) {
+        return new ReassignmentRound(step, context, live, other, throttling, memory);
+    }
+
     /** Nothing is begun for the sake of these partitions; what is under way goes on by itself. */
     Outcome stopped(List<PartitionId> underMinInSync) {
         return watched(

@@ -1,5 +1,10 @@
 package io.convoy.kafka.partitions;
 
+import java.util.HashMap;
+import java.util.stream.Stream;
+import io.convoy.kafka.model.PartitionState;
+import java.util.Map;
+import java.util.HashSet;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.LiveCluster;
@@ -31,7 +36,12 @@ final class WatchedMove {
     private final RollingMoves moves;
     private final MovingProgress progress;
     private final long wholeAgainAtNanos;
-    private KafkaView view;
+    private final Map<String, List<PartitionState>> byTopic = new HashMap<>();
+
+    /** Topics that set the pace without moving: the canary's, and one that lagged. */
+    private final Set<String> alwaysShown = new HashSet<>();
+
+    private final KafkaView view;
 
     /** @param took the look at the whole cluster, and the planning */
     WatchedMove(
@@ -41,6 +51,9 @@ final class WatchedMove {
         this.moves = new RollingMoves(plan);
         this.progress = MovingProgress.of(view, step);
         this.view = view;
+        remember(view);
+        request.options().first().ifPresent(alwaysShown::add);
+        view.anyLagging().ifPresent(partition -> alwaysShown.add(partition.id().topic()));
         this.wholeAgainAtNanos = System.nanoTime() + REST * took.toNanos();
     }
 
@@ -59,8 +72,18 @@ final class WatchedMove {
         return progress.after(moves, speed.rest(now, moves.left()));
     }
 
+    /** With the topics that move now, or have just been told to. */
     KafkaView view() {
-        return view;
+        List<PartitionState> shown = Stream.concat(alwaysShown.stream(), moves.begun().stream().map(PartitionId::topic))
+                .distinct()
+                .sorted()
+                .flatMap(topic -> byTopic.getOrDefault(topic, List.of()).stream())
+                .toList();
+        return new KafkaView(view.clusterId(), view.brokers(), shown, view.disks());
+    }
+
+    private void remember(KafkaView seen) {
+        byTopic.putAll(seen.partitions().stream().collect(Collectors.groupingBy(partition -> partition.id().topic())));
     }
 
     /** Looks at what moves; false where the whole cluster is to be looked at, because it is time, or anything else has changed. */
@@ -74,7 +97,7 @@ final class WatchedMove {
     private boolean isSeenAgain(LiveCluster live) {
         Set<String> topics = moves.begun().stream().map(PartitionId::topic).collect(Collectors.toSet());
         try {
-            KafkaView now = live.lookAgain(view, topics);
+            KafkaView now = live.lookAgain(view(), topics);
             return now.brokers().equals(view.brokers()) && isSeenAgain(now, topics);
         } catch (UnreachableKafkaException e) {
             // A topic that is gone, for example; whoever looks at everything finds out.
@@ -91,7 +114,7 @@ final class WatchedMove {
             return false;
         }
         moves.see(moving.partitions());
-        view = now;
+        remember(now);
         return true;
     }
 }

@@ -82,6 +82,9 @@ public record HealthChecks(ReassignmentRequest request, Set<BrokerId> known) {
         Replicas replicas = partition.replicas();
         long inSync =
                 replicas.present().stream().filter(replicas.inSync()::contains).count();
+        if (inSync >= partition.minInSync()) {
+ return false;
+ }
         int factor = request.settled()
                 .to()
                 .of(partition.id())

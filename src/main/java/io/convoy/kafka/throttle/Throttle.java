@@ -32,9 +32,10 @@ record Throttle(
     private static final String EVERY_REPLICA = "*";
 
     Throttle {
-        TreeMap<ThrottleSetting, List<String>> copy = new TreeMap<>();
-        entries.forEach((list, own) -> copy.put(list, List.copyOf(own)));
-        entries = Collections.unmodifiableMap(copy);
+        TreeMap<ThrottleSetting, List<String>> copy = new TreeMap<>(entries);
+        copy.replaceAll((list, own) -> List.copyOf(own));
+        // What is known to be sorted is copied without comparing.
+        entries = Collections.unmodifiableSortedMap(copy);
         before = Collections.unmodifiableMap(new TreeMap<>(before));
     }
 

@@ -23,9 +23,6 @@ record ThrottleSetting(Scope scope, String name, String key) implements Comparab
     /** Bytes a second that a broker's throttled replicas receive. */
     static final String RECEIVING_RATE = "follower.replication.throttled.rate";
 
-    private static final Comparator<ThrottleSetting> ORDER = Comparator.comparing(ThrottleSetting::scope)
-            .thenComparing(ThrottleSetting::name)
-            .thenComparing(ThrottleSetting::key);
 
     /** Whose configuration it is in. */
     enum Scope {
@@ -47,7 +44,8 @@ record ThrottleSetting(Scope scope, String name, String key) implements Comparab
 
     @Override
     public int compareTo(ThrottleSetting other) {
-        return ORDER.compare(this, other);
+        int byPlace = scope == other.scope ? name.compareTo(other.name) : scope.compareTo(other.scope);
+ return byPlace != 0 ? byPlace : key.compareTo(other.key);
     }
 
     @Override

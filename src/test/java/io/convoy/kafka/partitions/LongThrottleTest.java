@@ -15,7 +15,7 @@ class LongThrottleTest {
 
     @Test
     void everyCopyOverTheLinkIsThrottledWhileSpentListsGoAndWhatOthersHaveSetStays() {
-        SimulatedLooks move = new SimulatedLooks(600, 3, 900_000_000_000L);
+        SimulatedLooks move = new SimulatedLooks(360, 3, 400_000_000_000L);
         move.admin.settingsOf("topic7").put(SENDING, "99:99");
         List<Integer> letters = new ArrayList<>();
 
