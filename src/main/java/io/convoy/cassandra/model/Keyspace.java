@@ -1,5 +1,6 @@
 package io.convoy.cassandra.model;
 
+import java.util.Set;
 import io.convoy.plan.model.Replication;
 import java.util.List;
 
@@ -26,5 +27,10 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
 
     public boolean isSystem() {
         return name.startsWith("system_");
+    }
+
+    /** Cassandra's own, Reaper's and Stargate's: k8ssandra-operator replicates them to all its datacenters, and puts back what others change. */
+    public static boolean isKeptByOperators(String name) {
+        return Set.of("system_auth", "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth").contains(name);
     }
 }

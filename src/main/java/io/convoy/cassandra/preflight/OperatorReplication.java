@@ -1,5 +1,6 @@
 package io.convoy.cassandra.preflight;
 
+import io.convoy.cassandra.model.Keyspace;
 import io.convoy.plan.model.Replication;
 import java.util.List;
 import java.util.Map;
@@ -7,20 +8,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How k8ssandra-operator replicates Cassandra's own keyspaces, whatever anybody else says: with three replicas in each datacenter
+ * How k8ssandra-operator replicates Cassandra's and its tools' keyspaces, whatever anybody else says: with three replicas in each datacenter
  * outside of its K8ssandraCluster, however many nodes there are, and with at most three in its own. It drops every datacenter that it was
  * not told of, and puts back what others change. So the plan makes it so before, and repairs it.
  */
 public final class OperatorReplication {
 
     private static final int REPLICAS = 3;
-    private static final List<String> KEYSPACES = List.of("system_auth", "system_distributed", "system_traces");
 
     private OperatorReplication() {}
 
     /** Whether the operator decides how this keyspace is replicated once the new datacenter is there. */
     public static boolean decides(String keyspace, DatacenterMigration move) {
-        return move.isOperated() && KEYSPACES.contains(keyspace);
+        return move.isOperated() && Keyspace.isKeptByOperators(keyspace);
     }
 
     /** Before the operator's own datacenter is there; empty where it does not decide. */

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.watch;
 
+import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
@@ -43,7 +44,7 @@ final class ExpectedKeyspaces {
         }
     }
 
-    /** An operator does to Cassandra's own keyspaces what the plan does, only earlier, and one datacenter after the other. */
+    /** An operator does to some keyspaces what the plan does, only earlier, and one datacenter after the other. */
     private void expectItsOperator(ChangePlan plan) {
         List<String> coming = plan.steps().stream()
                 .map(PlannedStep::apply)
@@ -54,7 +55,7 @@ final class ExpectedKeyspaces {
                 .map(PlannedStep::apply)
                 .filter(SetReplication.class::isInstance)
                 .map(SetReplication.class::cast)
-                .filter(set -> set.keyspace().startsWith("system_"))
+                .filter(set -> Keyspace.isKeptByOperators(set.keyspace()))
                 .forEach(set ->
                         stages(set.replication(), coming).forEach(stage -> also(set.keyspace(), stage.toString())));
     }

@@ -92,7 +92,7 @@ public final class DemoShop implements DemoCluster {
         TableDropper.createSchema(operator(), new KeyspaceLayout.NetworkTopology(TableDropper.KEYSPACE, everywhere));
     }
 
-    private ClientRoute operator() {
+    ClientRoute operator() {
         return LabAccounts.operator(kubernetes().addresses(OLD), OLD);
     }
 

@@ -56,6 +56,8 @@ final class LiveClusters implements KubernetesClusters {
                     .withConnectionTimeout(PATIENCE_MILLIS)
                     .withRequestTimeout(PATIENCE_MILLIS)
                     .withRequestRetryBackoffLimit(RETRIES)
+                    // By HTTP/2 an API server hangs up on a login that it refuses, before it has said so.
+                    .withHttp2Disable(true)
                     .build();
             return new LiveKubernetes(
                     called, new KubernetesClientBuilder().withConfig(config).build());

@@ -133,6 +133,10 @@ final class ClusterOperator {
             ready.put(manifest.cassandraName(), datacenter.spec().path("size").asInt());
             initialised.putAll(ready);
             replicateSystem(cluster, initialised);
+            if (cluster.spec().has("reaper")) {
+                // No Reaper is started here.
+                entry.putObject("reaper").put("progress", "Running");
+            }
             if (!rebuild.isDone(cluster, manifest, ready)) {
                 return;
             }
@@ -210,7 +214,7 @@ final class ClusterOperator {
         Map<String, Integer> wanted = SystemReplication.wanted(ready, external);
         rings.change(ring(cluster), administrator -> {
             Map<String, Map<String, Integer>> found = administrator.replication();
-            SystemReplication.KEYSPACES.stream()
+            SystemReplication.keyspaces(cluster.spec().has("reaper")).stream().filter(found::containsKey)
                     .filter(keyspace -> !wanted.equals(found.get(keyspace)))
                     .forEach(keyspace -> administrator.replicate(keyspace, wanted));
         });

@@ -1,5 +1,6 @@
 package io.convoy.lab.k8ssandra;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,7 +9,6 @@ import java.util.TreeMap;
 /** How often k8ssandra-operator wants the system's keyspaces kept: exactly so, whoever had other plans. */
 final class SystemReplication {
 
-    static final List<String> KEYSPACES = List.of("system_traces", "system_distributed", "system_auth");
 
     private static final int MOST = 3;
     private static final Set<String> NOT_OF_USERS = Set.of(
@@ -34,6 +34,10 @@ final class SystemReplication {
         external.forEach(datacenter -> factors.put(datacenter, MOST));
         sizes.forEach((datacenter, size) -> factors.put(datacenter, Math.min(MOST, size)));
         return factors;
+    }
+
+    static List<String> keyspaces(boolean withReaper) {
+        return Stream.of("system_traces", "system_distributed", "system_auth", "reaper_db").filter(keyspace -> withReaper || keyspace.startsWith("system_")).toList();
     }
 
     static boolean isOfUsers(String keyspace) {

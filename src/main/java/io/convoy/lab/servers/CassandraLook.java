@@ -26,7 +26,9 @@ import javax.management.remote.rmi.RMIServer;
 public final class CassandraLook implements ServerLook {
 
     private static final int JMX_LIMIT_SECONDS = 4;
-    private static final Set<String> COMING_UP = Set.of("STARTING", "JOINING");
+    /** One that gives up at its start, as when no seed answers in time, drains itself before it ends. */
+    private static final Set<String> COMING_UP = Set.of("STARTING", "JOINING", "DRAINING", "DRAINED");
+
     static final String STORAGE_SERVICE = "org.apache.cassandra.db:type=StorageService";
 
     // A frozen node accepts a connection and never answers, and JMX knows no limit of its own.

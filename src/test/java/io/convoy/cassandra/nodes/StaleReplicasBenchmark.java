@@ -1,5 +1,6 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.cassandra.link.NodeViews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
@@ -80,6 +81,8 @@ class StaleReplicasBenchmark {
                     .filter(target.addresses()::contains)
                     .toList();
             for (int place = 0; place < to.size(); place++) {
+ // Else Cassandra 5.0 aborts the next call.
+ new NodeViews(rig.link().cql(to.get(place))).forgetRebuild(keyspace);
                 assertThat(node(to.get(place))
                                 .beginRebuild(OLD, keyspace, List.of(owned.range()), from.get(place % from.size()))
                                 .get())

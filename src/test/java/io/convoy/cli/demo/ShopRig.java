@@ -1,5 +1,12 @@
 package io.convoy.cli.demo;
 
+import java.util.Map;
+import java.util.stream.Collectors;
+import io.convoy.lab.cassandraclients.DataLoader;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.lab.cassandraclients.LoadOrder;
+import io.convoy.lab.cassandraclients.KeyspaceLayout;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,9 +41,20 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
                 CompletableFuture.supplyAsync(() -> new TestConvoy(PLACE, DemoShop.CLUSTER, shop.secrets()));
         shop.start();
         shop.fill(ByteSize.parse("8MiB"));
+        addReaper(shop, datacenters);
         TestConvoy convoy = starting.join();
         convoy.importInventory(shop.completed(inventory).getBytes(StandardCharsets.UTF_8));
         return new ShopRig(shop, convoy, shop.use(convoy.client()));
+    }
+
+    /** Its keyspace is one more that the operators replicate as they like. */
+    private static void addReaper(DemoShop shop, List<String> datacenters) {
+        Map<String, Integer> everywhere = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
+        KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", everywhere);
+        DataLoader.load(shop.operator(), new LoadOrder(List.of(keyspace), ByteSize.parse("1MiB")), progress -> {});
+        ObjectNode change = JsonNodeFactory.instance.objectNode();
+        change.withObject("/spec/reaper");
+        shop.kubernetes().old().merge(ResourceKind.K8SSANDRA_CLUSTER.at("shop", "shop"), change);
     }
 
     static String inventory() throws IOException {

@@ -66,6 +66,13 @@ class KubernetesFindingsTest {
     }
 
     @Test
+    void aReaperWithAnotherKeyspaceIsRefused() {
+        old(Map.of("reaper", Map.of("keyspace", "repairs")));
+
+        assertThat(blockers()).singleElement().asString().contains("Reaper keeps its data in repairs");
+    }
+
+    @Test
     void aMissingPermissionIsNamed() {
         sides.old.allow(permission -> !permission.verb().equals("patch"));
 
