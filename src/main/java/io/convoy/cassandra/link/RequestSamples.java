@@ -5,6 +5,7 @@ import io.convoy.cassandra.model.RequestCounts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +21,17 @@ final class RequestSamples {
 
     private @Nullable Sample earlier;
     private @Nullable Sample latest;
+    private Set<String> asked = Set.of();
 
     private record Sample(Map<String, RequestCounts> counts, long nanos) {}
 
     synchronized ClientHabits look(
             Collection<String> nodes, Function<String, RequestCounts> question, Executor threads) {
         Sample last = latest;
-        long due = isComparable() ? LATER_NANOS : SOON_NANOS;
+        long due = isComparable() && asked.containsAll(nodes) ? LATER_NANOS : SOON_NANOS;
         if (last == null || System.nanoTime() - last.nanos() >= due) {
             earlier = last;
+            asked = Set.copyOf(nodes);
             latest = new Sample(NodeAnswers.ask(nodes, question, threads).given(), System.nanoTime());
         }
         return compared();

@@ -1,8 +1,8 @@
 package io.convoy.cassandra.model;
 
-import java.util.Set;
 import io.convoy.plan.model.Replication;
 import java.util.List;
+import java.util.Set;
 
 /** A keyspace of whatever strategy, but for those that Cassandra keeps for each node alone. */
 public record Keyspace(String name, Replication replication, List<Table> tables) {
@@ -31,6 +31,7 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
 
     /** Cassandra's own, Reaper's and Stargate's: k8ssandra-operator replicates them to all its datacenters, and puts back what others change. */
     public static boolean isKeptByOperators(String name) {
-        return Set.of("system_auth", "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth").contains(name);
+        return Set.of("system_auth", "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth")
+                .contains(name);
     }
 }

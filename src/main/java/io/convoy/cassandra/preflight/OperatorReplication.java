@@ -2,7 +2,6 @@ package io.convoy.cassandra.preflight;
 
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.plan.model.Replication;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,13 +1,11 @@
 package io.convoy.cassandra.ring;
 
-import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.link.CqlNode;
-import java.util.Set;
+import io.convoy.cassandra.model.Keyspace;
 import java.util.stream.Collectors;
 
 /** Whether keyspaces still need a datacenter. */
 public final class DatacenterUse {
-
 
     private DatacenterUse() {}
 
@@ -22,6 +20,7 @@ public final class DatacenterUse {
 
     /** Cassandra keeps system_auth in a datacenter as long as that has active nodes, and k8ssandra-operator some more. Others have copies. */
     private static boolean goesLast(Keyspace keyspace) {
-        return Keyspace.isKeptByOperators(keyspace.name()) && keyspace.replication().factors().size() > 1;
+        return Keyspace.isKeptByOperators(keyspace.name())
+                && keyspace.replication().factors().size() > 1;
     }
 }

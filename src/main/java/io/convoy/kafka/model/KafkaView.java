@@ -52,13 +52,17 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
     /** One such partition. */
     public Optional<PartitionState> anyLagging() {
         Set<BrokerId> alive = brokers.stream().map(LiveBroker::id).collect(Collectors.toSet());
-        return partitions.stream().filter(partition -> lags(partition.replicas(), alive)).findFirst();
+        return partitions.stream()
+                .filter(partition -> lags(partition.replicas(), alive))
+                .findFirst();
     }
 
     private static boolean lags(Replicas replicas, Set<BrokerId> alive) {
         return !replicas.isBeingReassigned()
                 && replicas.inSync().size() < replicas.assigned().size()
-                && replicas.assigned().stream().anyMatch(broker -> alive.contains(broker) && !replicas.inSync().contains(broker));
+                && replicas.assigned().stream()
+                        .anyMatch(broker ->
+                                alive.contains(broker) && !replicas.inSync().contains(broker));
     }
 
     /**

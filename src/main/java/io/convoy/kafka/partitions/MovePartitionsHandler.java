@@ -199,7 +199,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
             return round.blocked(full);
         }
         watched.put(round.context().run(), move);
-        return round.seeing(move.view()).goOn(next, move.progress(round.memory(), round.context().now()));
+        return round.seeing(move.view())
+                .goOn(next, move.progress(round.memory(), round.context().now()));
     }
 
     /** Written down before anything is done: who comes next must not settle on something else. */

@@ -1,16 +1,12 @@
 package io.convoy.kafka.partitions;
 
-import java.util.HashMap;
-import java.util.stream.Stream;
-import io.convoy.kafka.model.PartitionState;
-import java.util.Map;
-import java.util.HashSet;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.reassignment.HealthChecks;
 import io.convoy.kafka.reassignment.ReassignmentOperation;
 import io.convoy.kafka.reassignment.ReassignmentPlan;
@@ -19,9 +15,13 @@ import io.convoy.kafka.reassignment.RollingMoves;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A move that is under way, and its cluster as it was seen last. A look costs what it learns: the whole cluster is looked at again
@@ -74,7 +74,8 @@ final class WatchedMove {
 
     /** With the topics that move now, or have just been told to. */
     KafkaView view() {
-        List<PartitionState> shown = Stream.concat(alwaysShown.stream(), moves.begun().stream().map(PartitionId::topic))
+        List<PartitionState> shown = Stream.concat(
+                        alwaysShown.stream(), moves.begun().stream().map(PartitionId::topic))
                 .distinct()
                 .sorted()
                 .flatMap(topic -> byTopic.getOrDefault(topic, List.of()).stream())
@@ -83,7 +84,8 @@ final class WatchedMove {
     }
 
     private void remember(KafkaView seen) {
-        byTopic.putAll(seen.partitions().stream().collect(Collectors.groupingBy(partition -> partition.id().topic())));
+        byTopic.putAll(seen.partitions().stream()
+                .collect(Collectors.groupingBy(partition -> partition.id().topic())));
     }
 
     /** Looks at what moves; false where the whole cluster is to be looked at, because it is time, or anything else has changed. */

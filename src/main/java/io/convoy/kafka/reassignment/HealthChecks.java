@@ -83,8 +83,8 @@ public record HealthChecks(ReassignmentRequest request, Set<BrokerId> known) {
         long inSync =
                 replicas.present().stream().filter(replicas.inSync()::contains).count();
         if (inSync >= partition.minInSync()) {
- return false;
- }
+            return false;
+        }
         int factor = request.settled()
                 .to()
                 .of(partition.id())

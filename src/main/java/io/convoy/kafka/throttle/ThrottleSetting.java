@@ -1,7 +1,6 @@
 package io.convoy.kafka.throttle;
 
 import io.convoy.kafka.model.BrokerId;
-import java.util.Comparator;
 import java.util.Locale;
 
 /**
@@ -22,7 +21,6 @@ record ThrottleSetting(Scope scope, String name, String key) implements Comparab
 
     /** Bytes a second that a broker's throttled replicas receive. */
     static final String RECEIVING_RATE = "follower.replication.throttled.rate";
-
 
     /** Whose configuration it is in. */
     enum Scope {
@@ -45,7 +43,7 @@ record ThrottleSetting(Scope scope, String name, String key) implements Comparab
     @Override
     public int compareTo(ThrottleSetting other) {
         int byPlace = scope == other.scope ? name.compareTo(other.name) : scope.compareTo(other.scope);
- return byPlace != 0 ? byPlace : key.compareTo(other.key);
+        return byPlace != 0 ? byPlace : key.compareTo(other.key);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.convoy.kubernetes.model;
 
-import java.util.ArrayList;
 import io.convoy.inventory.model.KubernetesAccess;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -209,7 +209,15 @@ final class KubernetesFindings {
                     "Name the old one in access.reaper and the new one in target.access.reaper: Convoy then pauses the"
                             + " schedules, and resumes them on the new side.");
         }
-        spec.text("reaper", "keyspace").filter(name -> !name.equals("reaper_db")).ifPresent(name -> blocker("repairs", "Reaper keeps its data in " + name + ". The new operator would change the replicas of that keyspace," + " which Convoy plans for only in reaper_db.", "Take spec.reaper out for the move, and put it back on the new side; its keyspace moves along."));
+        spec.text("reaper", "keyspace")
+                .filter(name -> !name.equals("reaper_db"))
+                .ifPresent(
+                        name -> blocker(
+                                "repairs",
+                                "Reaper keeps its data in " + name
+                                        + ". The new operator would change the replicas of that keyspace,"
+                                        + " which Convoy plans for only in reaper_db.",
+                                "Take spec.reaper out for the move, and put it back on the new side; its keyspace moves along."));
         if (spec.has("stargate")
                 || cluster.datacenters().stream().anyMatch(each -> each.own().has("stargate"))) {
             warning(

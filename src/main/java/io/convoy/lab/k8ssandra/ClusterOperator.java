@@ -214,7 +214,8 @@ final class ClusterOperator {
         Map<String, Integer> wanted = SystemReplication.wanted(ready, external);
         rings.change(ring(cluster), administrator -> {
             Map<String, Map<String, Integer>> found = administrator.replication();
-            SystemReplication.keyspaces(cluster.spec().has("reaper")).stream().filter(found::containsKey)
+            SystemReplication.keyspaces(cluster.spec().has("reaper")).stream()
+                    .filter(found::containsKey)
                     .filter(keyspace -> !wanted.equals(found.get(keyspace)))
                     .forEach(keyspace -> administrator.replicate(keyspace, wanted));
         });

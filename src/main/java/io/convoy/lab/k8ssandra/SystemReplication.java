@@ -1,14 +1,13 @@
 package io.convoy.lab.k8ssandra;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** How often k8ssandra-operator wants the system's keyspaces kept: exactly so, whoever had other plans. */
 final class SystemReplication {
-
 
     private static final int MOST = 3;
     private static final Set<String> NOT_OF_USERS = Set.of(
@@ -37,7 +36,9 @@ final class SystemReplication {
     }
 
     static List<String> keyspaces(boolean withReaper) {
-        return Stream.of("system_traces", "system_distributed", "system_auth", "reaper_db").filter(keyspace -> withReaper || keyspace.startsWith("system_")).toList();
+        return Stream.of("system_traces", "system_distributed", "system_auth", "reaper_db")
+                .filter(keyspace -> withReaper || keyspace.startsWith("system_"))
+                .toList();
     }
 
     static boolean isOfUsers(String keyspace) {

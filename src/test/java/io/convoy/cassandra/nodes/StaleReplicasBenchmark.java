@@ -1,12 +1,12 @@
 package io.convoy.cassandra.nodes;
 
-import io.convoy.cassandra.link.NodeViews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.convoy.cassandra.leases.HeldLeases;
 import io.convoy.cassandra.leases.SendingPace;
 import io.convoy.cassandra.link.MovedTables;
+import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.model.OwnedRange;
@@ -81,8 +81,8 @@ class StaleReplicasBenchmark {
                     .filter(target.addresses()::contains)
                     .toList();
             for (int place = 0; place < to.size(); place++) {
- // Else Cassandra 5.0 aborts the next call.
- new NodeViews(rig.link().cql(to.get(place))).forgetRebuild(keyspace);
+                // Else Cassandra 5.0 aborts the next call.
+                new NodeViews(rig.link().cql(to.get(place))).forgetRebuild(keyspace);
                 assertThat(node(to.get(place))
                                 .beginRebuild(OLD, keyspace, List.of(owned.range()), from.get(place % from.size()))
                                 .get())

@@ -49,6 +49,11 @@ class K8ssandraMoveIT {
         JsonNode plan = rig.unblockedPlan();
         String run = rig.begin(plan);
         rig.convoy().awaitBegun(run, step);
+        if (step.equals("apply-cluster")) {
+            rig.convoy().awaitStep(run, step, seen -> seen.at("/progress/detail")
+                    .asText()
+                    .contains("nodes have started"));
+        }
 
         rig.convoy().rollBack(run);
 

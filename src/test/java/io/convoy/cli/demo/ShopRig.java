@@ -1,18 +1,16 @@
 package io.convoy.cli.demo;
 
-import java.util.Map;
-import java.util.stream.Collectors;
-import io.convoy.lab.cassandraclients.DataLoader;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.cassandraclients.LoadOrder;
-import io.convoy.lab.cassandraclients.KeyspaceLayout;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.base.ByteSize;
 import io.convoy.cli.output.RunView;
+import io.convoy.lab.cassandraclients.DataLoader;
+import io.convoy.lab.cassandraclients.KeyspaceLayout;
+import io.convoy.lab.cassandraclients.LoadOrder;
 import io.convoy.lab.kubernetes.ResourceKind;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestKafka;
@@ -23,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** The K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, its clients, and a whole Convoy. */
 record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements AutoCloseable {

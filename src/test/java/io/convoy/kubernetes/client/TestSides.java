@@ -1,6 +1,5 @@
 package io.convoy.kubernetes.client;
 
-import java.nio.charset.StandardCharsets;
 import io.convoy.base.ByteSize;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
@@ -15,6 +14,7 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
