@@ -32,7 +32,7 @@ public final class PodHttp {
 
     private final Optional<SSLSocketFactory> tls;
 
-    /** @param text its first 64 KiB; empty where the status is an error */
+    /** What a pod said: its first 64 KiB, and no text where the status is an error. */
     public record Answer(int status, String text) {}
 
     private PodHttp(Optional<SSLSocketFactory> tls) {
@@ -75,7 +75,7 @@ public final class PodHttp {
         return Buffer.buffer(Base64.getDecoder().decode(secret.text("data", key).orElse("")));
     }
 
-    /** @param path with its query */
+    /** Sends a request without a body to a path with its query. */
     public Answer send(String method, Endpoint pod, String path) {
         try {
             HttpURLConnection call = open(URI.create((tls.isPresent() ? "https://" : "http://") + pod + path));

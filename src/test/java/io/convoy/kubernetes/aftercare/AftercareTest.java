@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,24 +41,26 @@ class AftercareTest {
     @Test
     void aBackupCountsWhenMedusaListsAllItsNodesAndAFailedOneIsMadeAnew() {
         StepMemory<BackUpDatacenterHandler.Failures> memory = new StepMemory<>(Optional.empty());
-        Supplier<Outcome> look =
-                () -> new BackUpDatacenterHandler(sides).advance(new BackUpDatacenter("dc_new"), context, memory);
-        look.get();
-        look.get();
+        backUp(memory);
+        backUp(memory);
         assertThat(jobs()).singleElement().satisfies(job -> assertThat(job.text("spec", "cassandraDatacenter"))
                 .contains("dc-new"));
 
         finish(ResourceKind.MEDUSA_BACKUP_JOB, 0, "failed", List.of("pod-1"));
-        assertThat(look.get().toString()).startsWith("Failed").contains("failed on pod-1");
-        look.get();
+        assertThat(backUp(memory).toString()).startsWith("Failed").contains("failed on pod-1");
+        backUp(memory);
         finish(ResourceKind.MEDUSA_BACKUP_JOB, 1, "finished", List.of("pod-0", "pod-1"));
-        assertThat(look.get()).isInstanceOf(Outcome.Waiting.class);
+        assertThat(backUp(memory)).isInstanceOf(Outcome.Waiting.class);
         finish(ResourceKind.MEDUSA_BACKUP, 1, "finishedNodes", 1);
-        assertThat(look.get().toString()).startsWith("Failed").contains("1 of 2 nodes");
-        look.get();
+        assertThat(backUp(memory).toString()).startsWith("Failed").contains("1 of 2 nodes");
+        backUp(memory);
         finish(ResourceKind.MEDUSA_BACKUP, 2, "finishedNodes", 2);
 
-        assertThat(look.get().toString()).startsWith("Done").contains("2 of 2 nodes");
+        assertThat(backUp(memory).toString()).startsWith("Done").contains("2 of 2 nodes");
+    }
+
+    private Outcome backUp(StepMemory<BackUpDatacenterHandler.Failures> memory) {
+        return new BackUpDatacenterHandler(sides).advance(new BackUpDatacenter("dc_new"), context, memory);
     }
 
     private void finish(ResourceKind kind, int job, String key, Object value) {
