@@ -29,7 +29,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
-import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -42,14 +41,10 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Takes one look at a cluster through the admin API. */
 public final class KafkaLook {
-
-    private static final int QUICK_TRIES = 3;
-    private static final int QUICK_MILLIS = 1_000;
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
@@ -266,7 +261,7 @@ public final class KafkaLook {
     /** Empty for a cluster whose metadata is in ZooKeeper. */
     Optional<Quorum> quorum() {
         try {
-            QuorumInfo info = quorumInfo();
+            QuorumInfo info = answers.of(admin.describeMetadataQuorum().quorumInfo(), "describing the quorum");
             return Optional.of(new Quorum(
                     info.leaderId(),
                     learners(info.voters()),
@@ -280,24 +275,6 @@ public final class KafkaLook {
             }
             throw e;
         }
-    }
-
-    /** A node that has just lost its vote may not find the new leader, and never answers: another one is asked soon. */
-    private QuorumInfo quorumInfo() {
-        for (int tried = 0; tried < QUICK_TRIES; tried++) {
-            try {
-                return quorumInfo(new DescribeMetadataQuorumOptions().timeoutMs(QUICK_MILLIS));
-            } catch (UnreachableKafkaException e) {
-                if (!(e.getCause() instanceof TimeoutException)) {
-                    throw e;
-                }
-            }
-        }
-        return quorumInfo(new DescribeMetadataQuorumOptions());
-    }
-
-    private QuorumInfo quorumInfo(DescribeMetadataQuorumOptions options) {
-        return answers.of(admin.describeMetadataQuorum(options).quorumInfo(), "describing the quorum");
     }
 
     private static List<Learner> learners(List<QuorumInfo.ReplicaState> replicas) {
