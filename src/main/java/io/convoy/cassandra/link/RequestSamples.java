@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Samples how many requests each coordinator has answered at which consistency level, and compares the last two samples. The
- * second one follows ten seconds after the first, or after one with new nodes, each further one a minute after the last.
+ * second one follows ten seconds after the first, or after one that lacks nodes, each further one a minute after the last.
  */
 final class RequestSamples {
 
@@ -21,29 +21,27 @@ final class RequestSamples {
 
     private @Nullable Sample earlier;
     private @Nullable Sample latest;
-    private Set<String> asked = Set.of();
 
     private record Sample(Map<String, RequestCounts> counts, long nanos) {}
 
     synchronized ClientHabits look(
             Collection<String> nodes, Function<String, RequestCounts> question, Executor threads) {
         Sample last = latest;
-        long due = isComparable() && asked.containsAll(nodes) ? LATER_NANOS : SOON_NANOS;
+        long due = isComparable(nodes) ? LATER_NANOS : SOON_NANOS;
         if (last == null || System.nanoTime() - last.nanos() >= due) {
             earlier = last;
-            asked = Set.copyOf(nodes);
             latest = new Sample(NodeAnswers.ask(nodes, question, threads).given(), System.nanoTime());
         }
         return compared();
     }
 
-    /** Whether every node of the last sample is in the one before too: nodes come, and come back. */
-    private boolean isComparable() {
+    /** Whether every node is in both samples: nodes come, and a new one has no counters before its first request. */
+    private boolean isComparable(Collection<String> nodes) {
         Sample from = earlier;
         Sample to = latest;
         return from != null
                 && to != null
-                && from.counts().keySet().containsAll(to.counts().keySet());
+                && from.counts().keySet().containsAll(nodes) && to.counts().keySet().containsAll(nodes);
     }
 
     private ClientHabits compared() {
