@@ -2,6 +2,8 @@ package io.convoy.provision;
 
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,4 +18,7 @@ public interface NodeDirectory {
 
     /** {@code user:password} of its superuser, looked up each time. */
     Optional<String> login(Cluster cluster);
+
+    /** A connection to a port on a node's own loopback; empty where the platform knows no node with this address. */
+    Optional<Socket> forward(Cluster cluster, String address, int port) throws IOException;
 }

@@ -12,14 +12,24 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * How Convoy gets to the nodes of one cluster, by what the inventory says.
  *
  * @param commands those of the server's configuration, by the names that inventories give them
+ * @param forwarding through the platform that runs the node with an address
  * @param limit until a connection stands
  */
-public record NodeWays(Cluster cluster, TlsContexts contexts, Map<String, JumpCommand> commands, Duration limit) {
+public record NodeWays(
+        Cluster cluster,
+        TlsContexts contexts,
+        Map<String, JumpCommand> commands,
+        Function<String, ForeignSockets> forwarding,
+        Duration limit) {
+
+    /** The one command that needs no configuration. */
+    private static final String PORT_FORWARD = "port-forward";
 
     /** To the CQL of a node, by the endpoint that the nodes name. */
     public NodeSockets cql(Endpoint endpoint) {
@@ -34,7 +44,7 @@ public record NodeWays(Cluster cluster, TlsContexts contexts, Map<String, JumpCo
         Endpoint reached = new Endpoint(route().to(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
         Optional<Tls> tls = jmx.flatMap(Jmx::tls).map(own -> own.orStoresOf(route().tls()));
         ForeignSockets way = jmx.flatMap(Jmx::command)
-                .map(name -> command(name, reached.host()))
+                .map(name -> name.equals(PORT_FORWARD) ? forwarding.apply(address) : command(name, reached.host()))
                 .orElseGet(() -> ForeignSockets.to(reached.host(), limit));
         return new NodeSockets(Listener.jmx(reached, tls), way, contexts);
     }

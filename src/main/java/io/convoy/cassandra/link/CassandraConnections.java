@@ -75,7 +75,12 @@ public final class CassandraConnections implements AutoCloseable {
     }
 
     private ClusterConnections open(Cluster cluster, Function<Cluster, List<Login>> tried) {
-        NodeWays ways = new NodeWays(cluster, contexts, commands, patience.connect());
+        NodeWays ways = new NodeWays(
+                cluster,
+                contexts,
+                commands,
+                address -> logins.platforms().forwarding(cluster, address),
+                patience.connect());
         return new ClusterConnections(
                 cluster,
                 endpoint -> sessions.open(routed(ways.cql(endpoint)), tried.apply(cluster)),

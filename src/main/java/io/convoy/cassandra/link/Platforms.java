@@ -3,7 +3,10 @@ package io.convoy.cassandra.link;
 import io.convoy.cassandra.model.Login;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.jmx.ForeignSockets;
 import io.convoy.provision.NodeDirectory;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,5 +30,18 @@ public record Platforms(List<NodeDirectory> directories) {
                 .flatMap(directory -> directory.login(cluster).stream())
                 .map(Login::parse)
                 .findFirst();
+    }
+
+    /** To a node's own loopback, through whichever platform runs it. */
+    ForeignSockets forwarding(Cluster cluster, String address) {
+        return port -> {
+            for (NodeDirectory directory : directories) {
+                Optional<Socket> forwarded = directory.forward(cluster, address, port);
+                if (forwarded.isPresent()) {
+                    return forwarded.get();
+                }
+            }
+            throw new IOException("no pod of access.kubernetes has this address, or Kubernetes does not answer");
+        };
     }
 }

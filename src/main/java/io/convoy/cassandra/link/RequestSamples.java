@@ -5,7 +5,6 @@ import io.convoy.cassandra.model.RequestCounts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,8 @@ final class RequestSamples {
         Sample to = latest;
         return from != null
                 && to != null
-                && from.counts().keySet().containsAll(nodes) && to.counts().keySet().containsAll(nodes);
+                && from.counts().keySet().containsAll(nodes)
+                && to.counts().keySet().containsAll(nodes);
     }
 
     private ClientHabits compared() {

@@ -9,6 +9,8 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.provision.NodeDirectory;
 import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -50,6 +52,22 @@ final class K8ssandraNodes implements NodeDirectory {
                                 .flatMap(K8ssandraNodes::login)
                                 .stream())
                 .findFirst();
+    }
+
+    @Override
+    public Optional<Socket> forward(Cluster cluster, String address, int port) throws IOException {
+        record Pod(KubernetesApi api, String namespace, String name) {}
+        Optional<Pod> found = ask(cluster, side -> side.cluster().stream()
+                        .flatMap(resource -> resource.datacenters().stream())
+                        .flatMap(datacenter -> side.pods(datacenter).stream()
+                                .filter(pod -> pod.address().equals(address))
+                                .map(pod -> new Pod(side.api(), datacenter.namespace(), pod.pod()))))
+                .findFirst();
+        try {
+            return found.map(pod -> pod.api().forward(pod.namespace(), pod.name(), port));
+        } catch (KubernetesTrouble e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private static Optional<String> login(Resource secret) {

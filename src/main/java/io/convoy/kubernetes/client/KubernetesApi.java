@@ -2,6 +2,7 @@ package io.convoy.kubernetes.client;
 
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,4 +39,7 @@ public interface KubernetesApi {
 
     /** Whether Convoy's user may do that. */
     boolean may(Permission permission);
+
+    /** A connection to a port on a pod's loopback, as {@code kubectl port-forward} makes one. It ends at once where nothing listens there. */
+    Socket forward(String namespace, String pod, int port);
 }

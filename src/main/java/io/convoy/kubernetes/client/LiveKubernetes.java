@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.Socket;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -104,12 +105,28 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
     }
 
     @Override
+    public Socket forward(String namespace, String pod, int port) {
+        // The connection itself would only end, without a word.
+        Permission needed = new Permission("get", ResourceKind.PORT_FORWARD, namespace);
+        if (!may(needed)) {
+            throw new KubernetesTrouble(
+                    "Kubernetes (" + called + ") does not allow Convoy to " + needed + ": see k8s/rbac", true);
+        }
+        return asked(
+                "pod " + pod,
+                () -> ForwardedSocket.open(end ->
+                        client.pods().inNamespace(namespace).withName(pod).portForward(port, end, end)));
+    }
+
+    @Override
     public boolean may(Permission permission) {
+        String[] resource = permission.kind().plural().split("/", 2);
         SelfSubjectAccessReview question = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
                 .withGroup(permission.kind().group())
-                .withResource(permission.kind().plural())
+                .withResource(resource[0])
+                .withSubresource(resource.length > 1 ? resource[1] : "")
                 .withVerb(permission.verb())
                 .withNamespace(permission.namespace())
                 .endResourceAttributes()

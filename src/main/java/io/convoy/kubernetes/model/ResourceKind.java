@@ -15,6 +15,7 @@ public enum ResourceKind {
     OLD_KAFKA_NODE_POOL("kafka.strimzi.io", "v1beta2", "KafkaNodePool", "kafkanodepools"),
     DEPLOYMENT("apps", "v1", "Deployment", "deployments"),
     STATEFUL_SET("apps", "v1", "StatefulSet", "statefulsets"),
+    PORT_FORWARD("", "v1", "PodPortForwardOptions", "pods/portforward"),
     SECRET("", "v1", "Secret", "secrets"),
     VOLUME_CLAIM("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
     STORAGE_CLASS("storage.k8s.io", "v1", "StorageClass", "storageclasses");

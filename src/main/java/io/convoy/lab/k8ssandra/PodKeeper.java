@@ -46,7 +46,7 @@ final class PodKeeper {
     private void create(DatacenterWish wish, CassandraPod pod) {
         api.createIfAbsent(ResourceKind.VOLUME_CLAIM.in(wish.resource().namespace()), claim(wish, pod));
         ObjectNode object = named(wish, pod, pod.name());
-        ObjectNode spec = object.putObject("spec");
+        ObjectNode spec = object.putObject("spec").put("nodeName", "lab");
         spec.putArray("containers")
                 .addObject()
                 .put("name", "cassandra")

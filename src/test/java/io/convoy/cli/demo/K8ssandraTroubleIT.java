@@ -10,7 +10,9 @@ import io.convoy.cli.output.RunView;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.kubernetes.KubernetesApi;
 import io.convoy.lab.kubernetes.KubernetesCluster;
+import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.TestKubelet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -55,11 +57,18 @@ class K8ssandraTroubleIT {
 
     @Test
     @Order(1)
-    void itMovesBackFromTheCutover() {
-        JsonNode plan = rig.unblockedPlan();
-        rig.begin(plan);
+    void itMovesBackFromTheCutoverWithJmxThroughTheApiServers() throws IOException {
+        KubernetesLab servers = rig.shop().kubernetes().servers();
+        String forwarded = inventory().replaceFirst("access:\n", "access:\n      jmx: {command: port-forward}\n");
+        rig.convoy().importInventory(rig.shop().completed(forwarded).getBytes(StandardCharsets.UTF_8));
+        try (TestKubelet old = new TestKubelet(servers.oldCluster());
+                TestKubelet fresh = new TestKubelet(servers.newCluster())) {
+            JsonNode plan = rig.unblockedPlan();
+            rig.convoy().awaitBegun(rig.begin(plan), "verify-datacenter");
+            assertThat(List.of(old.open(), fresh.open())).doesNotContain(0);
 
-        rig.endsAsItBegan(plan);
+            rig.endsAsItBegan(plan);
+        }
     }
 
     @Test

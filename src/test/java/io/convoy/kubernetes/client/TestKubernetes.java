@@ -9,6 +9,7 @@ import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,6 +125,11 @@ public final class TestKubernetes implements KubernetesApi {
     @Override
     public boolean may(Permission permission) {
         return allowed.test(permission);
+    }
+
+    @Override
+    public Socket forward(String namespace, String pod, int port) {
+        throw new KubernetesTrouble("Nothing runs here", true);
     }
 
     private static String key(String kind, String namespace, String name) {

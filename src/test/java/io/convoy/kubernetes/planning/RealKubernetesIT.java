@@ -27,10 +27,14 @@ import io.convoy.kubernetes.operators.OperatorPauses;
 import io.convoy.kubernetes.operators.TestPauses;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.ResourceKind;
+import io.convoy.lab.kubernetes.TestKubelet;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KubernetesStep.Operator;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -57,6 +62,7 @@ class RealKubernetesIT {
     private static final Map<String, ResourceKind> KINDS = Map.of(
             "K8ssandraCluster", ResourceKind.K8SSANDRA_CLUSTER,
             "CassandraDatacenter", ResourceKind.CASSANDRA_DATACENTER,
+            "Pod", ResourceKind.POD,
             "Secret", ResourceKind.SECRET,
             "Deployment", ResourceKind.DEPLOYMENT,
             "StorageClass", ResourceKind.STORAGE_CLASS);
@@ -216,6 +222,32 @@ class RealKubernetesIT {
             assertThat(askWithTokenFor(Duration.ofHours(1), before)).isInstanceOf(Outcome.Done.class);
         } finally {
             Files.writeString(lab.kubeconfig(), before);
+        }
+    }
+
+    @Test
+    void aPortOfAPodIsReachedThroughTheApiServerAndLetGoAgain() throws IOException {
+        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: orders}, spec: {nodeName: lab,"
+                + " containers: [{name: a, image: a}]}, status: {podIP: 127.0.0.1}}";
+        apply(lab.newCluster().api(), new YAMLMapper().readValue(pod, ObjectNode.class));
+        KubernetesApi api = Sides.of(orders, clusters).fresh().api();
+        byte[] bytes = new byte[20_000];
+        new Random(1).nextBytes(bytes);
+
+        try (TestKubelet kubelet = new TestKubelet(lab.newCluster());
+                ServerSocket jmx = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            jmx.setSoTimeout(60_000);
+            Socket near = api.forward("orders", "a", jmx.getLocalPort());
+            try (Socket far = jmx.accept()) {
+                far.setSoTimeout(60_000);
+                near.setSoTimeout(60_000);
+                near.getOutputStream().write(bytes);
+                far.getOutputStream().write(far.getInputStream().readNBytes(bytes.length));
+                assertThat(near.getInputStream().readNBytes(bytes.length)).isEqualTo(bytes);
+
+                near.close();
+                await().atMost(Duration.ofMinutes(1)).until(() -> kubelet.open() == 0);
+            }
         }
     }
 

@@ -1,0 +1,57 @@
+package io.convoy.kubernetes.client;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Utils;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/**
+ * One end of a connection inside this process, whose other end is forwarded to a pod. No port stays open for it: what listens on a pod's
+ * loopback asks for no password, and others on Convoy's machine must not reach it.
+ */
+final class ForwardedSocket extends Socket {
+
+    private final List<Closeable> behind = new CopyOnWriteArrayList<>();
+
+    private ForwardedSocket() {}
+
+    /** @param forwarding reads and writes the other end until it is closed */
+    static Socket open(Function<SocketChannel, Closeable> forwarding) {
+        ForwardedSocket socket = new ForwardedSocket();
+        try {
+            socket.behind.add(0, forwarding.apply(socket.otherEnd()));
+            return socket;
+        } catch (IOException | KubernetesClientException e) {
+            Utils.closeQuietly(socket);
+            throw new KubernetesTrouble("No port could be forwarded: " + e.getMessage(), false);
+        }
+    }
+
+    private SocketChannel otherEnd() throws IOException {
+        try (ServerSocketChannel door = ServerSocketChannel.open()) {
+            connect(door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .getLocalAddress());
+            SocketChannel end = door.accept();
+            behind.add(end);
+            if (!end.getRemoteAddress().equals(getLocalSocketAddress())) {
+                throw new IOException("another process on this machine has connected first");
+            }
+            return end.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        Utils.closeQuietly(behind);
+        super.close();
+    }
+}
