@@ -1,6 +1,5 @@
 package io.convoy.cli.demo;
 
-import static io.restassured.RestAssured.get;
 import io.convoy.cli.client.ConvoyClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
