@@ -16,7 +16,10 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
+import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
+import io.convoy.plan.model.KubernetesStep.RebuildPods;
 import io.convoy.plan.model.Replication;
+import io.convoy.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +63,15 @@ final class CassandraChangeProbe implements ChangeProbe {
     }
 
     private List<Difference> repairs(ClusterConnections link, Ring ring, Position at) {
-        if (at.underWay(RebuildDatacenter.class).findAny().isEmpty()) {
+        if (at.underWay().stream().noneMatch(CassandraChangeProbe::rebuilds)) {
             return List.of();
         }
         return ForeignRepairs.among(NodeAnswers.ask(
                         ring.addresses(), address -> new NodeViews(link.cql(address)).repairing(), links.threads())
                 .given());
+    }
+
+    private static boolean rebuilds(Step step) {
+        return step instanceof RebuildDatacenter || step instanceof RebuildPods || step instanceof RebuildByOperator;
     }
 }
