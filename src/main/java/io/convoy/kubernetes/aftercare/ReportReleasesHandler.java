@@ -14,10 +14,14 @@ import io.convoy.plan.model.KubernetesStep.ReportReleases;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Helm keeps its releases in secrets. Where Convoy may not list these, as with the roles of {@code k8s/rbac}, Deployments tell. */
 @Singleton
 final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
+
+    /** All that {@code helm uninstall --keep-history} leaves; a release that has failed or is pending still has its resources. */
+    private static final Set<String> HISTORY = Set.of("superseded", "uninstalled");
 
     private final KubernetesClusters clusters;
 
@@ -45,8 +49,13 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
         String words = release.name() + " --namespace " + namespace;
         String left = "is left. When no other cluster needs it: helm uninstall " + words;
         if (api.may(new Permission("list", ResourceKind.SECRET, namespace))) {
-            Map<String, String> labels = Map.of("owner", "helm", "name", release.name(), "status", "deployed");
-            return api.list(ResourceKind.SECRET, namespace, labels).isEmpty() ? "is gone" : left;
+            Map<String, String> labels = Map.of("owner", "helm", "name", release.name());
+            return api.list(ResourceKind.SECRET, namespace, labels).stream()
+                            .allMatch(revision -> revision.label("status")
+                                    .filter(HISTORY::contains)
+                                    .isPresent())
+                    ? "is gone"
+                    : left;
         }
         boolean runs = api.may(new Permission("list", ResourceKind.DEPLOYMENT, namespace))
                 && api.list(ResourceKind.DEPLOYMENT, namespace).stream()

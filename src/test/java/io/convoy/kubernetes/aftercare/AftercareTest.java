@@ -115,14 +115,22 @@ class AftercareTest {
 
     @Test
     void aReleaseIsCalledGoneOnlyWhereHelmsRecordsWereRead() {
-        Map<String, String> labels = Map.of("owner", "helm", "name", "a", "status", "deployed");
-        sides.old.put(
-                Map.of("kind", "Secret", "metadata", Map.of("name", "a.v1", "namespace", "orders", "labels", labels)));
+        revision("a", "failed");
+        revision("b", "uninstalled");
         ReportReleases step = new ReportReleases(List.of(new Release("orders", "a"), new Release("orders", "b")));
         ReportReleasesHandler handler = new ReportReleasesHandler(sides);
 
         assertThat(handler.advance(step, context).toString()).contains("orders/a is left", "orders/b is gone");
         sides.old.allow(permission -> permission.kind() != ResourceKind.SECRET);
         assertThat(handler.advance(step, context).toString()).contains("orders/b may be left");
+    }
+
+    private void revision(String release, String status) {
+        Map<String, String> labels = Map.of("owner", "helm", "name", release, "status", status);
+        sides.old.put(Map.of(
+                "kind",
+                "Secret",
+                "metadata",
+                Map.of("name", release + ".v1", "namespace", "orders", "labels", labels)));
     }
 }
