@@ -35,11 +35,11 @@ class PausedReaper implements Lender {
 
     /** The one that the target names, where Reaper moves with its cluster and finds its schedules there; else the same as before. */
     Optional<Reaper> afterTheMove(Cluster cluster) {
-        return cluster.target()
-                .flatMap(Target::access)
-                .flatMap(Access::reaper)
-                .map(this::connect)
-                .or(() -> of(cluster));
+        return ofTarget(cluster).or(() -> of(cluster));
+    }
+
+    private Optional<Reaper> ofTarget(Cluster cluster) {
+        return cluster.target().flatMap(Target::access).flatMap(Access::reaper).map(this::connect);
     }
 
     private Reaper connect(Access.Reaper named) {
@@ -84,8 +84,13 @@ class PausedReaper implements Lender {
         return all.stream().filter(lease -> lease.place().equals(PLACE)).toList();
     }
 
+    /** A run may end after the old Reaper has gone; the new one has its schedules then. */
     @Override
     public void giveBack(Cluster cluster, List<Lease> held) {
-        of(cluster).ifPresent(reaper -> resume(cluster, reaper));
+        try {
+            of(cluster).ifPresent(reaper -> resume(cluster, reaper));
+        } catch (UnreachableException gone) {
+            resume(cluster, ofTarget(cluster).orElseThrow(() -> gone));
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Route;
+import io.convoy.inventory.model.Target;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,32 @@ class PausedReaperTest {
             assertThat(server.schedules()).isEqualTo(Map.of("s1", "ACTIVE", "s2", "PAUSED"));
             assertThat(server.runs()).isEqualTo(Map.of("r1", "RUNNING", "r2", "DONE"));
             assertThat(leases.of(cluster.name())).isEmpty();
+        }
+    }
+
+    @Test
+    void theNewReaperGoesOnWhereTheOldOneCannotBeAsked() {
+        Cluster before = cluster("env:REAPER");
+        try (MoveRig rig = rig(before)) {
+            PausedReaper paused = new PausedReaper(leases, rig.links());
+            Reaper old = paused.of(before).orElseThrow();
+            paused.pause(before, RUN, old, old.cluster("My Shop").orElseThrow());
+            Target target = new Target(
+                    "move",
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    before.access(),
+                    Target.Clients.UNKNOWN);
+            Cluster after = new CassandraCluster(
+                    before.profile(), before.datacenters(), cluster("env:WRONG").access(), Optional.of(target));
+
+            paused.giveBack(after, leases.of(after.name()));
+
+            assertThat(server.schedules()).containsEntry("s1", "ACTIVE");
+            assertThat(leases.of(after.name())).isEmpty();
         }
     }
 
