@@ -193,7 +193,7 @@ final class KubernetesFindings {
     /** What comes along, and what people expect of it that it cannot do. */
     private void carried(K8ssandraCluster cluster) {
         Resource spec = cluster.resource().at("spec");
-        if (spec.has("medusa")) {
+        if (cluster.hasMedusa()) {
             warning(
                     "backups",
                     "Medusa comes along. Backups of " + String.join(" and ", move.sources())

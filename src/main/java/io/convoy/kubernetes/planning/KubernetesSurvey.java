@@ -12,6 +12,7 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.kubernetes.planning.KubernetesView.SideView;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,13 +35,26 @@ final class KubernetesSurvey {
         SideView old = withOperators(
                 side(sides.old(), NeededPermissions.old(sides.old().at().namespace())),
                 sides.old().api());
-        SideView fresh =
-                side(sides.fresh(), NeededPermissions.fresh(sides.fresh().at().namespace()));
+        SideView fresh = side(sides.fresh(), neededOn(sides.fresh(), old));
         return new KubernetesView(
                 old,
                 fresh,
                 old.cluster().map(found -> datacenters(found, sides.old())).orElse(List.of()),
                 names(sides.fresh().api(), ResourceKind.STORAGE_CLASS, KubernetesApi.EVERYWHERE));
+    }
+
+    private static List<Permission> neededOn(Sides.Side fresh, SideView old) {
+        String namespace = fresh.at().namespace();
+        List<Permission> needed = new ArrayList<>(NeededPermissions.fresh(namespace));
+        if (fresh.at().standardRebuild()) {
+            needed.addAll(NeededPermissions.rebuild(namespace));
+        }
+        // A template may add it.
+        if (fresh.at().template().isPresent()
+                || old.cluster().filter(K8ssandraCluster::hasMedusa).isPresent()) {
+            needed.addAll(NeededPermissions.backup(namespace));
+        }
+        return needed;
     }
 
     /** Only the old side's operators are changed. */

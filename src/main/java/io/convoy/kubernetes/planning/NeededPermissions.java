@@ -30,11 +30,21 @@ final class NeededPermissions {
         return Stream.of(
                         of(K8SSANDRA_CLUSTER, namespace, "get", "create", "patch", "delete"),
                         of(CASSANDRA_DATACENTER, namespace, "get", "list"),
-                        of(ResourceKind.CASSANDRA_TASK, namespace, "get", "delete"),
-                        of(ResourceKind.MEDUSA_BACKUP_JOB, namespace, "get", "create", "patch"),
-                        of(ResourceKind.MEDUSA_BACKUP, namespace, "get"),
                         of(SECRET, namespace, "get", "create", "patch", "delete"))
                 .flatMap(permissions -> permissions)
+                .toList();
+    }
+
+    /** On the new side, where its operator may be asked to rebuild. */
+    static List<Permission> rebuild(String namespace) {
+        return of(ResourceKind.CASSANDRA_TASK, namespace, "get", "delete").toList();
+    }
+
+    /** On the new side of a cluster that may have Medusa. */
+    static List<Permission> backup(String namespace) {
+        return Stream.concat(
+                        of(ResourceKind.MEDUSA_BACKUP_JOB, namespace, "get", "create", "patch"),
+                        of(ResourceKind.MEDUSA_BACKUP, namespace, "get"))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.kubernetes.client.Permission;
 import io.convoy.kubernetes.client.TestSides;
 import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,23 @@ class RolesTest {
         assertThat(view.fresh().operators()).hasSize(2);
         assertThat(view.datacenters()).hasSize(1);
         assertThat(view.storageClasses()).containsExactly("gp3");
+    }
+
+    @Test
+    void theyAlsoAllowWhatOnlySomePlansNeed() throws IOException {
+        List<Resource> fresh = roles("new.yaml");
+
+        assertThat(NeededPermissions.rebuild("orders")).allMatch(permission -> allow(fresh, permission));
+        assertThat(NeededPermissions.backup("orders")).allMatch(permission -> allow(fresh, permission));
+    }
+
+    @Test
+    void nobodyNeedsTasksWhereConvoyRebuilds() {
+        TestSides sides = new TestSides();
+        sides.fresh.allow(permission -> permission.kind() != ResourceKind.CASSANDRA_TASK);
+
+        assertThat(new KubernetesSurvey(sides).look(TestSides.orders()).fresh().missing())
+                .isEmpty();
     }
 
     private static List<Resource> roles(String file) throws IOException {
