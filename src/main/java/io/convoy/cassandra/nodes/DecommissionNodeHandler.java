@@ -11,6 +11,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -51,7 +52,7 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
             return Outcome.giveUp("The node " + step.address() + " is in datacenter "
                     + stranger.get().datacenter() + ", not in " + step.datacenter() + ": nothing was done");
         }
-        String leaving = firstToLeave(step, link, ring, node);
+        String leaving = firstToLeave(step, context.cluster(), link, ring, node);
         NodeDeparture.State state = departure.advance(link, leaving, step.force(), memory);
         if (state.gone() && leaving.equals(step.address())) {
             return Outcome.done(state.words());
@@ -63,8 +64,9 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
      * A node that leaves streams what it has of system_auth to its neighbours, and cannot while one of them is down. Where
      * nothing else is replicated to the datacenter, such a neighbour is on its way out too, and is removed before.
      */
-    private static String firstToLeave(DecommissionNode step, ClusterConnections link, Ring ring, CqlNode node) {
-        if (!DatacenterUse.needed(step.datacenter(), node).isEmpty()) {
+    private static String firstToLeave(
+            DecommissionNode step, Cluster cluster, ClusterConnections link, Ring ring, CqlNode node) {
+        if (!DatacenterUse.needed(cluster, step.datacenter(), node).isEmpty()) {
             return step.address();
         }
         GossipView gossip = GossipView.ofAny(ring.addresses(), link);

@@ -62,8 +62,8 @@ final class RingMembership implements Membership {
                 .values();
         return members(Ring.read(witness), step, hostIds).stream()
                 .findFirst()
-                .map(member ->
-                        leave(link, member, step.datacenter(), DatacenterUse.needed(member.datacenter(), witness)));
+                .map(member -> leave(
+                        link, member, step.datacenter(), DatacenterUse.needed(cluster, member.datacenter(), witness)));
     }
 
     private Outcome leave(ClusterConnections link, Peer member, String planned, String needed) {

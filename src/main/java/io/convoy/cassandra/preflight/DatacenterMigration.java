@@ -100,10 +100,7 @@ public record DatacenterMigration(
 
     /** Whether k8ssandra-operator runs the new datacenter. */
     public boolean isOperated() {
-        return cluster.target()
-                .flatMap(target -> target.access())
-                .flatMap(access -> access.kubernetes())
-                .isPresent();
+        return cluster.movesToKubernetes();
     }
 
     /** Whether clients may use lightweight transactions: each datacenter decides these by itself, so all clients move at once. */

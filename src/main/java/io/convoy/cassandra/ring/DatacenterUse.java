@@ -2,6 +2,7 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.model.Keyspace;
+import io.convoy.inventory.model.Cluster;
 import java.util.stream.Collectors;
 
 /** Whether keyspaces still need a datacenter. */
@@ -10,17 +11,19 @@ public final class DatacenterUse {
     private DatacenterUse() {}
 
     /** The keyspaces that are replicated to it, but for those that go last; empty when there is none. */
-    public static String needed(String datacenter, CqlNode node) {
+    public static String needed(Cluster cluster, String datacenter, CqlNode node) {
         return Schema.keyspaces(node).stream()
-                .filter(keyspace -> !goesLast(keyspace))
+                .filter(keyspace -> !goesLast(keyspace, cluster))
                 .filter(keyspace -> keyspace.replication().in(datacenter) > 0)
                 .map(keyspace -> keyspace.name() + " " + keyspace.replication())
                 .collect(Collectors.joining(", "));
     }
 
     /** Cassandra keeps system_auth in a datacenter as long as that has active nodes, and k8ssandra-operator some more. Others have copies. */
-    private static boolean goesLast(Keyspace keyspace) {
-        return Keyspace.isKeptByOperators(keyspace.name())
-                && keyspace.replication().factors().size() > 1;
+    private static boolean goesLast(Keyspace keyspace, Cluster cluster) {
+        boolean isKept = cluster.movesToKubernetes()
+                ? Keyspace.isKeptByOperators(keyspace.name())
+                : keyspace.name().equals("system_auth");
+        return isKept && keyspace.replication().factors().size() > 1;
     }
 }

@@ -54,6 +54,11 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
         return profile().standing().labels();
     }
 
+    /** Whether an operator on Kubernetes looks after the nodes that it moves to. */
+    default boolean movesToKubernetes() {
+        return target().flatMap(Target::access).flatMap(Access::kubernetes).isPresent();
+    }
+
     default int nodeCount() {
         return datacenters().stream().mapToInt(Datacenter::nodeCount).sum();
     }
