@@ -259,21 +259,7 @@ steps:
     why: "They hold no data any more, but going back would mean creating them again."
     expected: PT15M
     limit: PT168H
-  - id: 100-move-votes
-    phase: retirement
-    title: Remove the votes of the controllers of dc_old
-    apply:
-      step: move-controllers
-      voters:
-        - 4
-        - 5
-        - 6
-    undo:
-      why: The point of no return has been passed.
-    why: Half of the voters are about to stop. Without this step the rest would have no majority. The active controller goes last.
-    expected: PT1M
-    limit: PT15M
-  - id: 110-retire-dc_old
+  - id: 100-retire-dc_old
     phase: retirement
     title: Stop the brokers of dc_old
     apply:
@@ -296,10 +282,10 @@ steps:
           number: 3
     undo:
       why: The point of no return has been passed.
-    why: "They have no partition, no vote and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime."
+    why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime. Those that vote stop one at a time, the active one last, and lose their votes before they are deleted."
     expected: PT1M
     limit: PT15M
-  - id: 120-leave-dc_old
+  - id: 110-leave-dc_old
     phase: retirement
     title: Unregister the brokers of dc_old
     apply:

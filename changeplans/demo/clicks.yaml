@@ -337,7 +337,7 @@ steps:
           number: 3
     undo:
       why: The point of no return has been passed.
-    why: "They have no partition, no vote and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime."
+    why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime."
     expected: PT1M
     limit: PT15M
   - id: 120-leave-kafka_old

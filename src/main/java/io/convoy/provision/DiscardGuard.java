@@ -11,6 +11,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What has to be so before nodes are discarded, whoever does that: their {@link Membership} knows nothing of them any more, and the
@@ -31,14 +32,20 @@ public class DiscardGuard {
 
     /** What stands in the way at this very moment; empty when the nodes may go. */
     public Optional<Outcome> objection(RetireNodes step, StepContext context) {
-        return obstacle(step, context, step.nodes()).or(() -> difference(context));
+        return first(step, each -> each.obstacle(context, step, step.nodes()))
+                .or(() -> difference(context))
+                .or(() -> first(step, each -> each.votes(context, step, step.nodes())));
     }
 
     /** What their cluster still has of some of the step's nodes. */
     Optional<Outcome> obstacle(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
+        return first(step, each -> each.obstacle(context, step, nodes).or(() -> each.votes(context, step, nodes)));
+    }
+
+    private Optional<Outcome> first(RetireNodes step, Function<Membership, Optional<Outcome>> question) {
         return memberships.stream()
                 .filter(membership -> membership.knows(step.software()))
-                .flatMap(membership -> membership.obstacle(context, step, nodes).stream())
+                .flatMap(membership -> question.apply(membership).stream())
                 .findFirst();
     }
 

@@ -17,11 +17,16 @@ public interface Membership {
     boolean knows(String software);
 
     /**
-     * What has to come before these nodes may be discarded, looked at in this very moment; empty when their cluster has nothing of
-     * them any more. It may begin what lets them go.
+     * What has to come before these nodes may be discarded, looked at in this very moment; empty when they hold nothing of their
+     * cluster any more. It may begin what lets them go.
      *
      * @param step all of whose nodes are about to go
      * @param nodes those of them that are asked about
      */
     Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes);
+
+    /** The same for votes. Taking one may stop its node, so this is asked only when nothing else stands in the way. */
+    default Optional<Outcome> votes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+        return Optional.empty();
+    }
 }

@@ -83,6 +83,26 @@ class RetireNodesHandlerTest {
     }
 
     @Test
+    void votesAreTakenOnlyAfterDifferencesAreAcceptedAndBeforeANodeGoes() {
+        Outcome stopping = Outcome.waiting("one stops, before it loses its vote", Duration.ZERO);
+        Membership voters = new Members() {
+            @Override
+            public Optional<Outcome> votes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+                asked.add("votes");
+                return Optional.of(stopping);
+            }
+        };
+        differences.add(new Difference("broker 9", "new", "no broker of this number"));
+
+        assertThat(advance(voters)).isInstanceOf(Outcome.Blocked.class);
+        assertThat(asked).doesNotContain("votes");
+
+        differences.clear();
+        assertThat(advance(voters)).isEqualTo(stopping);
+        assertThat(there).hasSize(2);
+    }
+
+    @Test
     void nodesThatNobodyNeedsGo() {
         assertThat(advance()).isInstanceOf(Outcome.Done.class);
         assertThat(there).isEmpty();

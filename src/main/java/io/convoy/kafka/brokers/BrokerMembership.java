@@ -54,7 +54,7 @@ public final class BrokerMembership implements Membership {
 
     @Override
     public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
-        if (!goesOn(context.cluster(), step) && !mover.hasMoved(context.run())) {
+        if (isGivenUp(context, step)) {
             return Optional.empty();
         }
         LiveCluster live = links.to(context.cluster());
@@ -68,7 +68,20 @@ public final class BrokerMembership implements Membership {
         Set<Integer> asked = ids(nodes, alive);
         return asked.stream().anyMatch(id -> replicas.containsKey(new BrokerId(id)))
                 ? Optional.of(late.moveFrom(leaving, alive, replicas.keySet(), context))
-                : votes.of(asked, live, step, context);
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Outcome> votes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+        if (isGivenUp(context, step)) {
+            return Optional.empty();
+        }
+        LiveCluster live = links.to(context.cluster());
+        return votes.of(ids(nodes, live.brokers()), live, step, context);
+    }
+
+    private boolean isGivenUp(StepContext context, RetireNodes step) {
+        return !goesOn(context.cluster(), step) && !mover.hasMoved(context.run());
     }
 
     private static boolean goesOn(Cluster cluster, RetireNodes step) {

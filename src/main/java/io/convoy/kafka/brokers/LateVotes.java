@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Votes of controllers that are about to be deleted. Such a controller stops first and keeps its disk, then it loses its vote: one
- * that runs with {@code controller.quorum.auto.join.enable} would take it back. One at a time, the active one last.
+ * that runs with {@code controller.quorum.auto.join.enable} would take it back, and a broker that has given up the lead finds no
+ * controller any more, so that requests through it hang. One at a time, the active one last.
  */
 record LateVotes(Provisioners provisioners) {
 

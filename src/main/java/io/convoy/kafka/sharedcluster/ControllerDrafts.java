@@ -86,23 +86,6 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         new MoveControllers(change.leaving()), "The new controllers lose their votes, one at a time.");
     }
 
-    /** Brokers that vote must not stop with their votes, unless they would take them back. */
-    List<StepDraft> beforeBrokersGo() {
-        return change.hasBrokersThatVote() && !change.returnsByItself() ? List.of(leave()) : List.of();
-    }
-
-    private StepDraft leave() {
-        return StepDraft.of(
-                        "retirement",
-                        "move-votes",
-                        "Remove the votes of the controllers of " + source(),
-                        new MoveControllers(change.coming()),
-                        PER_NODE)
-                .because("Half of the voters are about to stop. Without this step the rest would have no majority. The"
-                        + " active controller goes last.")
-                .notUndone("The point of no return has been passed.");
-    }
-
     /** Controllers that are no brokers stay until no old broker needs them. */
     List<StepDraft> afterBrokersHaveGone() {
         List<PlannedNode> nodes = change.leavingApart();

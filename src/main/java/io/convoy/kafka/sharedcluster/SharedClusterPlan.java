@@ -83,7 +83,6 @@ public final class SharedClusterPlan {
         controllers.map(ControllerDrafts::share).ifPresent(drafts::add);
         drafts.addAll(CutoverDrafts.of(move));
         drafts.add(pointOfNoReturn(move));
-        controllers.map(ControllerDrafts::beforeBrokersGo).ifPresent(drafts::addAll);
         drafts.addAll(List.of(retire(move), leave(move)));
         controllers.map(ControllerDrafts::afterBrokersHaveGone).ifPresent(drafts::addAll);
         move.zookeeper().ifPresent(servers -> drafts.addAll(ZooKeeperDrafts.separation(move, servers)));
@@ -206,8 +205,11 @@ public final class SharedClusterPlan {
                         new RetireNodes(source, SOFTWARE, move.nodes().cluster().version(), move.numberedSources()),
                         PER_NODE)
                 .because(
-                        "They have no partition, no vote and no client. Convoy checks this again right before each broker"
-                                + " stops, and first moves partitions that were created in the meantime.")
+                        "They have no partition and no client. Convoy checks this again right before each broker"
+                                + " stops, and first moves partitions that were created in the meantime."
+                                + (move.quorum().isEmpty()
+                                        ? ""
+                                        : " Those that vote stop one at a time, the active one last, and lose their votes before they are deleted."))
                 .notUndone("The point of no return has been passed.");
     }
 

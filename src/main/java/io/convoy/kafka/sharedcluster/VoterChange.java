@@ -49,10 +49,6 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
                 .findFirst();
     }
 
-    boolean hasBrokersThatVote() {
-        return move.sourceIds().stream().anyMatch(quorum.voterIds()::contains);
-    }
-
     /** Whether an old broker that has lost its vote would take it back as long as it runs. */
     boolean returnsByItself() {
         return "true".equals(move.inherited().settings().get(JOINS_BY_ITSELF));

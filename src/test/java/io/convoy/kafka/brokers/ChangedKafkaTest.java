@@ -217,6 +217,9 @@ class ChangedKafkaTest {
         if (step instanceof ProvisionNodes provision) {
             provision.nodes().forEach(node -> alive(node.number().orElseThrow(), node.rack()));
         } else if (step instanceof RetireNodes) {
+            voters = voters.stream()
+                    .filter(voter -> !step.equals(retirement(voter)))
+                    .toList();
             brokers.values()
                     .removeIf(broker -> step.equals(retirement(broker.id().value())));
         } else if (step instanceof MovePartitions move) {

@@ -267,7 +267,6 @@ class SharedClusterMoveIT {
     @Order(9)
     void theOldBrokersLeaveAndNothingOfThemIsLeft() {
         witness.phase("retirement");
-        rig.complete(new MoveControllersHandler(rig.links()), steps.apply("move-votes", MoveControllers.class));
         BrokerMembership membership =
                 new BrokerMembership(rig.links(), rig.mover(), new Provisioners(TestLab::provisioner));
         rig.complete(

@@ -185,8 +185,7 @@ class SharedClusterPlanTest {
                         "point-of-no-return",
                         "retire-dc_old",
                         "leave-dc_old",
-                        "retire-controllers-dc_old")
-                .doesNotContain("move-votes");
+                        "retire-controllers-dc_old");
         assertThat(plan.steps())
                 .extracting(PlannedStep::apply)
                 .filteredOn(MoveControllers.class::isInstance)
