@@ -7,6 +7,7 @@ import io.convoy.inventory.file.Item.Scalar;
 import io.convoy.inventory.file.Numbers;
 import io.convoy.inventory.file.Problems;
 import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.Counted;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Kind;
 import io.convoy.inventory.model.Quoted;
@@ -38,6 +39,7 @@ final class TargetBinder {
             "consumersReadBoth",
             "clientsReachBoth",
             "prefixedTopics",
+            "mirrorWorkers",
             "clientsQuiet",
             "keyspaces");
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) ?%");
@@ -67,8 +69,18 @@ final class TargetBinder {
             Optional<Access> access = target.item("access").flatMap(it -> access(it, kind));
             Clients clients = clients(target, kind);
             List<KeyspaceWish> keyspaces = keyspaces(target, kind);
+            Optional<Integer> workers = target.optional("mirrorWorkers", text -> workers(text, planned, kind));
             return strategy.map(given -> new Target(
-                    given, planned, cutover, throttle, canaryTopic, zookeeperServers, access, clients, keyspaces));
+                    given,
+                    planned,
+                    cutover,
+                    throttle,
+                    canaryTopic,
+                    zookeeperServers,
+                    access,
+                    clients,
+                    keyspaces,
+                    workers));
         });
     }
 
@@ -120,6 +132,18 @@ final class TargetBinder {
     private static Duration quiet(String text, Optional<Kind> kind) {
         refuseUnlessKafka("'clientsQuiet'", kind);
         return Words.duration(text, SHORTEST_QUIET);
+    }
+
+    private static int workers(String text, List<TargetDatacenter> planned, Optional<Kind> kind) {
+        refuseUnlessKafka("'mirrorWorkers'", kind);
+        int workers = Numbers.nodes(text);
+        int brokers =
+                planned.stream().mapToInt(each -> each.datacenter().nodeCount()).sum();
+        if (workers > brokers) {
+            throw new IllegalArgumentException("Each worker runs beside a new broker, and the target has "
+                    + Counted.of(brokers, "broker") + ": name fewer workers, or more brokers");
+        }
+        return workers;
     }
 
     private static String topic(String text, Optional<Kind> kind) {

@@ -172,6 +172,7 @@ final class ClusterTree {
         }
         target.throttle().ifPresent(throttle -> tree.put("throttle", throttle.exact()));
         target.canaryTopic().ifPresent(topic -> tree.put("canaryTopic", topic));
+        target.mirrorWorkers().ifPresent(workers -> tree.put("mirrorWorkers", workers));
         target.access().ifPresent(access -> tree.put("access", access(access)));
         target.clients().orderMatters().ifPresent(fact -> tree.put("orderMatters", fact));
         target.clients().consumersReadBoth().ifPresent(fact -> tree.put("consumersReadBoth", fact));

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param access how the new cluster of a Kafka cluster that is not moved as one is reached; as the old one where it is absent
  * @param clients what only people know of the clients; Kafka only
  * @param keyspaces those of which the owners want something special; Cassandra only
+ * @param mirrorWorkers how many processes share the work of MirrorMaker, where that copies; Kafka only
  */
 public record Target(
         String strategy,
@@ -28,7 +29,8 @@ public record Target(
         List<Endpoint> zookeeperServers,
         Optional<Access> access,
         Clients clients,
-        List<KeyspaceWish> keyspaces) {
+        List<KeyspaceWish> keyspaces,
+        Optional<Integer> mirrorWorkers) {
 
     /** Stands for the strategy that Convoy proposes when it has looked at a Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
@@ -40,7 +42,7 @@ public record Target(
         keyspaces = List.copyOf(keyspaces);
     }
 
-    /** One whose keyspaces are all alike. */
+    /** One that says nothing of keyspaces, nor of MirrorMaker. */
     public Target(
             String strategy,
             List<TargetDatacenter> datacenters,
@@ -50,7 +52,17 @@ public record Target(
             List<Endpoint> zookeeperServers,
             Optional<Access> access,
             Clients clients) {
-        this(strategy, datacenters, cutover, throttle, canaryTopic, zookeeperServers, access, clients, List.of());
+        this(
+                strategy,
+                datacenters,
+                cutover,
+                throttle,
+                canaryTopic,
+                zookeeperServers,
+                access,
+                clients,
+                List.of(),
+                Optional.empty());
     }
 
     /** One of which nothing is said that only Kafka needs. */

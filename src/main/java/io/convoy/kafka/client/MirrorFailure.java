@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * A part of a MirrorMaker that has given up, while its process runs on.
  *
  * @param task for example {@code MirrorSourceConnector-0}
+ * @param worker where it ran, for example {@code 10.0.0.1:8083/old->new}
  * @param reason the innermost cause, without the stack
  * @param since when it gave up
  */
-public record MirrorFailure(String task, String reason, Instant since) {
+public record MirrorFailure(String task, String worker, String reason, Instant since) {
 
     private static final String CAUSE = "Caused by: ";
     private static final int LONGEST = 300;
@@ -46,7 +47,12 @@ public record MirrorFailure(String task, String reason, Instant since) {
             if (status.path("state").asText().equals("FAILED")) {
                 Instant since = Instant.ofEpochMilli(written.timestamp());
                 failed.put(
-                        part, new MirrorFailure(part, cause(status.path("trace").asText()), since));
+                        part,
+                        new MirrorFailure(
+                                part,
+                                status.path("worker_id").asText(),
+                                cause(status.path("trace").asText()),
+                                since));
             } else {
                 failed.remove(part);
             }

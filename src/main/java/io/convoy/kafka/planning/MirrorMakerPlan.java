@@ -1,6 +1,5 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.base.ByteSize;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.ReadingView;
 import io.convoy.kafka.twoclusters.MirrorSettings;
@@ -28,13 +27,13 @@ public final class MirrorMakerPlan {
     public static final String STRATEGY = "kafka-mirror-maker";
 
     private static final long NEARLY = 1_000;
-    private static final long COPIED_A_SECOND = ByteSize.parse("20MiB").bytes();
     /** Some rounds in which MirrorMaker writes the offsets of groups. */
     private static final Duration SETTLED = MirrorSettings.OFFSETS_EVERY.multipliedBy(3);
 
     private final TwoClusterMigration move;
     private final TwoClusterDrafts drafts;
     private final MirrorSettings mirror;
+    private final MirrorWorkers workers;
     private final String source;
     private final String target;
 
@@ -42,6 +41,7 @@ public final class MirrorMakerPlan {
         this.move = move;
         this.drafts = new TwoClusterDrafts(move);
         this.mirror = new MirrorSettings(move);
+        this.workers = MirrorWorkers.of(mirror);
         this.source = move.source();
         this.target = move.destination();
     }
@@ -73,13 +73,7 @@ public final class MirrorMakerPlan {
                 "Every record is copied once, but offsets differ between the clusters: consumers get the last records that"
                         + " they read before their switch again, and may see part of a transaction.",
                 "Consumers that cannot tolerate this must keep track of what they have processed."));
-        findings.add(new Finding(
-                Severity.NOTE,
-                "MirrorMaker",
-                "It runs on the machine of the first broker of " + target + ", as one process for all topics, and"
-                        + " listens on port "
-                        + MirrorSettings.PORT + ".",
-                "Make sure that this machine can reach the brokers of " + source + "."));
+        findings.addAll(workers.findings());
         if (!mirror.needed().isEmpty()) {
             findings.add(new Finding(
                     Severity.WARNING,
@@ -120,7 +114,7 @@ public final class MirrorMakerPlan {
                                 "mirror-topics",
                                 "Wait until nearly all records are copied",
                                 new MirrorTopics(source, target, NEARLY),
-                                copying())
+                                workers.copying())
                         .because("Consumers that move earlier would find fewer records than they have already read.")
                         .notUndone("This step changes nothing."),
                 StepDraft.of(
@@ -133,11 +127,6 @@ public final class MirrorMakerPlan {
                         .because("MirrorMaker can only translate offsets that it has recorded while the group was"
                                 + " running. Groups that stop too early get many records twice.")
                         .notUndone("This step changes nothing."));
-    }
-
-    private Duration copying() {
-        long bytes = move.seen().map(seen -> seen.view().data().bytes()).orElse(0L);
-        return Duration.ofSeconds(60 + bytes / COPIED_A_SECOND);
     }
 
     private List<StepDraft> consumers() {

@@ -93,6 +93,8 @@ public final class KafkaFacts {
             facts.add(new Fact(
                     "target." + node.name(), node.rack() + " " + node.address().orElse("anywhere"), Weight.BINDING));
         }
+        move.mirrorWorkers()
+                .ifPresent(workers -> facts.add(new Fact("target.mirrorWorkers", workers.toString(), Weight.BINDING)));
         move.seen().ifPresent(seen -> {
             facts.add(new Fact("cluster.id", seen.view().clusterId(), Weight.BINDING));
             facts.add(new Fact("brokers", String.valueOf(seen.view().brokers().size()), Weight.INFORMATIVE));

@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.MirrorFailure;
 import io.convoy.kafka.model.MovingNodes;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
@@ -14,14 +15,16 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * Sees that a MirrorMaker works while something is expected of it: one that has died is started again as it was at first, and one
+ * Sees that a MirrorMaker works while something is expected of it: a worker that has died is started again as it was at first, and one
  * whose parts have given up is stopped for that.
  */
 @Singleton
@@ -57,17 +60,39 @@ class MirrorKeeper {
 
     /** Why it does not copy everything at the moment; empty while it does. */
     Optional<String> tend(Cluster cluster, Instant now) {
-        MirrorSettings mirror = mirror(cluster);
-        NodeOrder order = NodeOrder.of(cluster.name(), mirror.start(), mirror.node());
-        ProvisionState state = provisioner.get().provide(order);
+        ProvisionNodes start = mirror(cluster).start();
+        List<NodeOrder> workers = start.nodes().stream()
+                .map(node -> NodeOrder.of(cluster.name(), start, node))
+                .toList();
+        List<String> missing =
+                workers.stream().flatMap(worker -> provide(worker).stream()).toList();
+        return missing.isEmpty()
+                ? failures.apply(cluster)
+                        .map(failure -> restart(failure, cluster.name(), suspects(failure, workers), now))
+                : Optional.of(String.join(". ", missing));
+    }
+
+    private Optional<String> provide(NodeOrder worker) {
+        ProvisionState state = provisioner.get().provide(worker);
         if (state instanceof ProvisionState.Present) {
-            return failures.apply(cluster).map(failure -> restart(failure, order, now));
+            return Optional.empty();
         }
+        String missing = "MirrorMaker " + worker.node() + " is not running";
         if (state instanceof ProvisionState.Underway underway) {
-            return Optional.of("MirrorMaker is not running; Convoy starts it again: " + underway.detail());
+            return Optional.of(missing + "; Convoy starts it again: " + underway.detail());
         }
-        return Optional.of("MirrorMaker is not running and needs attention: "
+        return Optional.of(missing + " and needs attention: "
                 + (state instanceof ProvisionState.Failed failed ? failed.reason() : "start it by hand"));
+    }
+
+    /** The worker that has failed; all of them where it calls itself by another name than the inventory does. */
+    private static List<NodeOrder> suspects(MirrorFailure failure, List<NodeOrder> workers) {
+        List<NodeOrder> named = workers.stream()
+                .filter(worker -> worker.address()
+                        .filter(address -> failure.worker().startsWith(address + ":"))
+                        .isPresent())
+                .toList();
+        return named.isEmpty() ? workers : named;
     }
 
     static Optional<MirrorFailure> failure(Cluster cluster, KafkaConnections links) {
@@ -83,12 +108,18 @@ class MirrorKeeper {
         return new TwoClusterMigration(MovingNodes.of(cluster), Optional.empty());
     }
 
-    private String restart(MirrorFailure failure, NodeOrder order, Instant now) {
-        Restart last = restarted.getOrDefault(order.cluster(), new Restart(Instant.EPOCH, ""));
+    private String restart(MirrorFailure failure, ClusterName cluster, List<NodeOrder> workers, Instant now) {
+        Restart last = restarted.getOrDefault(cluster, new Restart(Instant.EPOCH, ""));
         boolean isNew = !failure.since().isBefore(last.at());
         if (!now.isBefore(last.at().plus(isNew ? backoff : backoff.multipliedBy(LONGEST_START)))) {
-            last = new Restart(now, detail(provisioner.get().stop(order)));
-            restarted.put(order.cluster(), last);
+            last = new Restart(
+                    now,
+                    workers.stream()
+                            .map(provisioner.get()::stop)
+                            .map(MirrorKeeper::detail)
+                            .distinct()
+                            .collect(Collectors.joining()));
+            restarted.put(cluster, last);
         }
         return "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
                 + ". Convoy restarts MirrorMaker every " + DurationWords.of(backoff) + " until it works"

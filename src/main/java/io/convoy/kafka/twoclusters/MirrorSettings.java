@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** What a MirrorMaker is told, in the keys of its properties; clusters are called like the datacenters they stand in. Pure. */
 public record MirrorSettings(TwoClusterMigration move) {
@@ -23,26 +24,33 @@ public record MirrorSettings(TwoClusterMigration move) {
 
     private static final String POLICIES = "org.apache.kafka.connect.mirror.";
     private static final int REPLICAS = 3;
+    private static final int TASKS_A_WORKER = 4;
     private static final int MEBIBYTE = 1 << 20;
     private static final String TEN_MINUTES_MILLIS = "600000";
 
     /** A pattern that no group's name matches. */
     private static final String NOTHING = "^$";
 
-    /** Beside the first broker of the destination: it reads from far and writes near. */
-    PlannedNode node() {
-        PlannedNode first = move.nodes().target().get(0);
-        return new PlannedNode(
-                move.destination() + "-mirror", first.rack(), first.address(), Optional.empty(), Optional.empty());
+    /** Each beside a broker of the destination: they read from far and write near. */
+    public List<PlannedNode> workers() {
+        int workers =
+                Math.min(move.mirrorWorkers().orElse(1), move.nodes().target().size());
+        return IntStream.range(0, workers).mapToObj(this::worker).toList();
+    }
+
+    private PlannedNode worker(int index) {
+        PlannedNode broker = move.nodes().target().get(index);
+        String name = move.destination() + "-mirror" + (index == 0 ? "" : "-" + (index + 1));
+        return new PlannedNode(name, broker.rack(), broker.address(), Optional.empty(), Optional.empty());
     }
 
     /** Has it run; a later call with the same settings finds it running. */
     public ProvisionNodes start() {
-        return new ProvisionNodes(move.destination(), SOFTWARE, VERSION, List.of(node()), properties());
+        return new ProvisionNodes(move.destination(), SOFTWARE, VERSION, workers(), properties());
     }
 
     public RetireNodes stop() {
-        return new RetireNodes(move.destination(), SOFTWARE, VERSION, List.of(node()));
+        return new RetireNodes(move.destination(), SOFTWARE, VERSION, workers());
     }
 
     /** What stands before the names of copied topics. */
@@ -90,14 +98,24 @@ public record MirrorSettings(TwoClusterMigration move) {
                 POLICIES + (hasPrefix() ? "DefaultReplicationPolicy" : "IdentityReplicationPolicy"));
         // At the top level it would be read over, and offsets be written once a minute.
         properties.put(to + ".offset.flush.interval.ms", "2000");
-        properties.put("listeners", "http://" + node().address().orElse("") + ":" + PORT);
-        properties.put("dedicated.mode.enable.internal.rest", "true");
-        properties.put("tasks.max", "4");
+        sharing(properties);
         compacted(properties);
         following(properties);
         copying(properties, flow);
         replicas(properties);
         return properties;
+    }
+
+    /** Workers find each other through the destination, and pass work on by HTTP. */
+    private void sharing(Map<String, String> properties) {
+        List<PlannedNode> workers = workers();
+        // Several get the same settings, and so listen where their machines do, as brokers.
+        String host = workers.size() == 1 ? workers.get(0).address().orElse("") : "";
+        properties.put("listeners", "http://" + host + ":" + PORT);
+        properties.put("dedicated.mode.enable.internal.rest", "true");
+        properties.put("tasks.max", String.valueOf(TASKS_A_WORKER * workers.size()));
+        // The tasks of one that has died would rest for five minutes.
+        properties.put(move.destination() + ".scheduled.rebalance.max.delay.ms", "0");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.inventory.model.Target;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MovingNodes;
@@ -50,6 +51,11 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
     /** The new nodes with their numbers, as they are to be provisioned. */
     public List<PlannedNode> numbered() {
         return nodes.numbered(1);
+    }
+
+    /** What the inventory asks for; empty where it leaves MirrorMaker at one process. */
+    public Optional<Integer> mirrorWorkers() {
+        return nodes.cluster().target().flatMap(Target::mirrorWorkers);
     }
 
     public List<TopicShape> topics() {

@@ -9,6 +9,8 @@ import io.convoy.lab.software.SmallJava;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** How one MirrorMaker is configured and started. */
@@ -32,7 +34,10 @@ record MirrorMakerCommand(NodeDescription node, NodeDirectory directory, ServerS
     }
 
     private String properties() {
-        return node.settings().entrySet().stream()
+        Map<String, String> settings = new TreeMap<>(node.settings());
+        // Nodes share this machine: none may listen on all its addresses.
+        settings.put("listeners", "http://" + node.address() + ":" + MirrorMakerKind.REST_PORT);
+        return settings.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\") + "\n")
                 .collect(Collectors.joining());
     }

@@ -71,7 +71,8 @@ class KeyspaceWishesTest {
                 target.zookeeperServers(),
                 target.access(),
                 target.clients(),
-                List.of(wish));
+                List.of(wish),
+                Optional.empty());
         return new AddDatacenterPlan(TestClusters.POLICY)
                 .of(
                         "acme",

@@ -198,7 +198,9 @@ class RoundTripTest {
                         maybe(random, random.nextBoolean()),
                         maybe(random, random.nextBoolean()),
                         maybe(random, random.nextBoolean()),
-                        maybe(random, Duration.ofSeconds(10 + random.nextInt(100_000)))));
+                        maybe(random, Duration.ofSeconds(10 + random.nextInt(100_000)))),
+                List.of(),
+                maybe(random, 1));
     }
 
     private static Cutover webhook(Random random) {

@@ -225,6 +225,28 @@ public final class KafkaRig implements AutoCloseable {
                         target.clients()));
     }
 
+    /** Another one for the same cluster, whose MirrorMaker has so many processes. */
+    public KafkaRig withMirrorWorkers(int workers) {
+        return new KafkaRig(withMirrorWorkers(cluster, workers));
+    }
+
+    public static KafkaCluster withMirrorWorkers(KafkaCluster cluster, int workers) {
+        return with(
+                cluster,
+                cluster.access(),
+                target -> new Target(
+                        target.strategy(),
+                        target.datacenters(),
+                        target.cutover(),
+                        target.throttle(),
+                        target.canaryTopic(),
+                        target.zookeeperServers(),
+                        target.access(),
+                        target.clients(),
+                        target.keyspaces(),
+                        Optional.of(workers)));
+    }
+
     private static KafkaCluster with(KafkaCluster cluster, Optional<Access> access, UnaryOperator<Target> change) {
         return new KafkaCluster(
                 cluster.profile(),

@@ -19,12 +19,14 @@ class MirrorFailureTest {
     void aFailedTaskIsToldByItsInnermostCauseUntilItRunsAgain() {
         write("status-task-MirrorSourceConnector-0", 1, "{\"state\":\"RUNNING\",\"trace\":null}");
         write("status-task-MirrorSourceConnector-1", 5, """
-                {"state":"FAILED","trace":"org.apache.kafka.connect.errors.ConnectException: Unrecoverable\\n\\tat a.B.c\\n\
+                {"state":"FAILED","worker_id":"10.0.0.1:8083/old->new",\
+                "trace":"org.apache.kafka.connect.errors.ConnectException: Unrecoverable\\n\\tat a.B.c\\n\
                 Caused by: org.apache.kafka.common.errors.RecordTooLargeException: The message is 3 MB\\n\\tat d.E.f"}""");
 
         assertThat(reading.latest())
                 .contains(new MirrorFailure(
                         "MirrorSourceConnector-1",
+                        "10.0.0.1:8083/old->new",
                         "RecordTooLargeException: The message is 3 MB",
                         Instant.ofEpochMilli(5)));
 

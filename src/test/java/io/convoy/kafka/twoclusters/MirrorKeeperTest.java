@@ -3,6 +3,8 @@ package io.convoy.kafka.twoclusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.MirrorFailure;
 import io.convoy.kafka.planning.MirrorMakerPlan;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
@@ -48,15 +50,16 @@ class MirrorKeeperTest {
     @Test
     void whatKeepsItFromRunningIsSaid() {
         assertThat(tend(new ProvisionState.Underway("process started")))
-                .isEqualTo("MirrorMaker is not running; Convoy starts it again: process started");
+                .isEqualTo("MirrorMaker dc_new-mirror is not running; Convoy starts it again: process started");
         assertThat(tend(new ProvisionState.Failed("no memory")))
-                .isEqualTo("MirrorMaker is not running and needs attention: no memory");
+                .isEqualTo("MirrorMaker dc_new-mirror is not running and needs attention: no memory");
     }
 
     @Test
     void oneWhoseTaskHasFailedIsRestartedAndNotAgainBeforeItCanHaveStarted() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
-        MirrorFailure failure = new MirrorFailure("MirrorSourceConnector-0", "RecordTooLargeException: too large", NOW);
+        MirrorFailure failure =
+                new MirrorFailure("MirrorSourceConnector-0", "", "RecordTooLargeException: too large", NOW);
         MirrorKeeper keeper = keeper(recorder, Optional.of(failure));
 
         assertThat(keeper.tend(cluster, NOW))
@@ -72,7 +75,7 @@ class MirrorKeeperTest {
     @Test
     void oneThatTakesLongToStartIsNotRestartedForWhatItSaidBefore() {
         Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
-        MirrorFailure old = new MirrorFailure("MirrorSourceConnector-0", "out of memory", NOW.minusSeconds(60));
+        MirrorFailure old = new MirrorFailure("MirrorSourceConnector-0", "", "out of memory", NOW.minusSeconds(60));
         MirrorKeeper keeper = keeper(recorder, Optional.of(old));
 
         keeper.tend(cluster, NOW);
@@ -81,6 +84,19 @@ class MirrorKeeperTest {
 
         keeper.tend(cluster, NOW.plusSeconds(600));
         assertThat(recorder.stopped).hasSize(2);
+    }
+
+    @Test
+    void ofSeveralWorkersOnlyTheOneThatHasFailedIsRestarted() {
+        Cluster shared = KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3);
+        String second = MirrorKeeper.mirror(shared).workers().get(1).address().orElseThrow();
+        Recorder recorder = new Recorder(new ProvisionState.Present(second));
+
+        keeper(recorder, Optional.of(new MirrorFailure("task", second + ":8083/a->b", "out of memory", NOW)))
+                .tend(shared, NOW);
+
+        assertThat(recorder.orders).hasSize(3);
+        assertThat(recorder.stopped).extracting(NodeOrder::node).containsExactly("dc_new-mirror-2");
     }
 
     private String tend(ProvisionState state) {

@@ -107,7 +107,7 @@ class PrefixedMirrorTrial {
                 new StringDeserializer(),
                 new StringDeserializer())) {
             consumer.subscribe(List.of("paid", COPY));
-            await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> {
+            await().atMost(Duration.ofMinutes(2)).pollInSameThread().until(() -> {
                 consumer.poll(Duration.ofMillis(300)).forEach(record -> got.add(record.value()));
                 return got.contains("" + (1_000 + RECORDS - 1));
             });

@@ -2,6 +2,7 @@ package io.convoy.kafka.twoclusters;
 
 import static io.convoy.kafka.client.KafkaRig.says;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.execution.run.Outcome;
 import io.convoy.inventory.model.Access;
@@ -9,7 +10,10 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.kafka.brokers.FoundClusterHandler;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.client.MirrorFailure;
+import io.convoy.kafka.client.MirrorOffsets;
 import io.convoy.kafka.model.GroupState;
+import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.planning.MirrorMakerPlan;
@@ -59,10 +63,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** A real MirrorMaker carries a cluster's records and offsets to a second one; consumers follow, then producers. */
+/** A real MirrorMaker of two workers carries a cluster's records and offsets to a second one; consumers follow, then producers. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-class MirrorMakerMigrationIT {
+class MirrorMakerIT {
 
     private static final KafkaLayout SOURCE = TestPair.SOURCE;
     private static final KafkaLayout DESTINATION = TestPair.DESTINATION;
@@ -91,7 +95,8 @@ class MirrorMakerMigrationIT {
         commit("connect-sink", LARGE, 1);
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(SOURCE, DESTINATION, MirrorMakerPlan.STRATEGY)
-                .reachedBy(TestPair.LISTENERS.scram(SecuredListeners.LOGIN), Optional.of(everybody()));
+                .reachedBy(TestPair.LISTENERS.scram(SecuredListeners.LOGIN), Optional.of(everybody()))
+                .withMirrorWorkers(2);
         TwoClusterMigration move = TwoClusterMigration.of(MovingNodes.of(rig.cluster()), side(FROM));
         plan = MirrorMakerPlan.of("lab", move);
         steps = new LabSteps(plan, rig.cluster());
@@ -146,16 +151,21 @@ class MirrorMakerMigrationIT {
 
     @Test
     @Order(3)
-    void aMirrorMakerThatDiesIsStartedAgain() {
+    void aWorkerThatDiesIsStoodInForAndStartedAgain() {
         TranslateGroups step = steps.apply("follow-groups", TranslateGroups.class);
         node().kill();
+        Map<PartitionId, LogSpan> written = side(FROM).logs();
+        await("the other worker takes over")
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> witnessIsCopiedBeyond(written));
 
         Outcome outcome = rig.until(groups(), step, any -> true);
         rig.complete(groups(), step);
 
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Waiting.class, waiting -> assertThat(
                         waiting.progress().detail())
-                .contains("MirrorMaker is not running; Convoy starts it again"));
+                .contains("MirrorMaker dc_to-mirror is not running; Convoy starts it again"));
         assertThat(node().isRunning()).isTrue();
     }
 
@@ -166,6 +176,10 @@ class MirrorMakerMigrationIT {
         sendLarge();
         MirrorTopics step = steps.apply("still-mirroring", MirrorTopics.class);
 
+        Optional<MirrorFailure> failure = await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> side(TO).mirror(FROM).failure(), Optional::isPresent);
+        assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");
         rig.until(mirror(), step, says("RecordTooLargeException"));
         // It starts by configuring topics as they are in the source.
         rig.complete(mirror(), step);
@@ -248,6 +262,14 @@ class MirrorMakerMigrationIT {
                 .as("what was announced, and what MirrorMaker had not copied yet when it was counted: some"
                         + " seconds' records")
                 .isLessThanOrEqualTo(announced + 500);
+    }
+
+    private static boolean witnessIsCopiedBeyond(Map<PartitionId, LogSpan> written) {
+        MirrorOffsets copied = side(TO).mirror(FROM).offsets();
+        return written.entrySet().stream()
+                .filter(log -> log.getKey().topic().equals(PairWitness.TOPIC))
+                .allMatch(log ->
+                        copied.of(log.getKey()).orElse(0L) > log.getValue().end());
     }
 
     /** The new cluster asks nobody who is there. */

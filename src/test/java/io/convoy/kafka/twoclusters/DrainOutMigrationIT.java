@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 /** The clients of a real cluster leave it for a second one, which Convoy founds; every record is read, none is copied. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-class DrainOutIT {
+class DrainOutMigrationIT {
 
     private static final KafkaLayout SOURCE = TestPair.SOURCE;
     private static final KafkaLayout DESTINATION = TestPair.DESTINATION;

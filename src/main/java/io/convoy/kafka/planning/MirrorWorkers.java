@@ -1,0 +1,63 @@
+package io.convoy.kafka.planning;
+
+import io.convoy.base.ByteSize;
+import io.convoy.base.DurationWords;
+import io.convoy.inventory.model.Counted;
+import io.convoy.kafka.twoclusters.MirrorSettings;
+import io.convoy.kafka.twoclusters.TwoClusterMigration;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.Finding.Severity;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How long so many processes of MirrorMaker copy, and whether there should be more. Pure.
+ *
+ * @param brokers of the destination: each has room for one beside it
+ * @param data of the source, each partition once
+ */
+record MirrorWorkers(int count, int brokers, ByteSize data) {
+
+    /** Assumed, and on the slow side: a worker unpacks every record and packs it again. */
+    private static final ByteSize A_SECOND = ByteSize.parse("20MiB");
+
+    private static final Duration START = Duration.ofMinutes(1);
+    private static final long A_DAY = A_SECOND.bytes() * Duration.ofDays(1).toSeconds();
+
+    static MirrorWorkers of(MirrorSettings mirror) {
+        TwoClusterMigration move = mirror.move();
+        return new MirrorWorkers(
+                mirror.workers().size(),
+                move.nodes().target().size(),
+                move.seen().map(seen -> seen.view().data()).orElse(new ByteSize(0)));
+    }
+
+    Duration copying() {
+        return START.plusSeconds(data.bytes() / A_SECOND.bytes() / Math.max(1, count));
+    }
+
+    List<Finding> findings() {
+        int enough = (int) Math.min(brokers, data.bytes() / A_DAY + 1);
+        return enough > count ? List.of(place(), tooFew(new MirrorWorkers(enough, brokers, data))) : List.of(place());
+    }
+
+    private Finding place() {
+        return new Finding(
+                Severity.NOTE,
+                "MirrorMaker",
+                "It runs as " + Counted.of(count, "worker")
+                        + ". A worker shares the machine of a new broker, and listens on port " + MirrorSettings.PORT
+                        + ".",
+                "Make sure that it can reach the old brokers from there"
+                        + (count > 1 ? ", and the other workers." : "."));
+    }
+
+    private Finding tooFew(MirrorWorkers more) {
+        return new Finding(
+                Severity.WARNING,
+                "MirrorMaker",
+                Counted.of(count, "worker") + " would copy " + data + " for " + DurationWords.of(copying()) + ", at "
+                        + A_SECOND + " a second each, while producers go on writing.",
+                "Set 'mirrorWorkers: " + more.count + "' in the target: " + DurationWords.of(more.copying()) + ".");
+    }
+}

@@ -1,0 +1,32 @@
+package io.convoy.kafka.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.base.ByteSize;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.Finding.Severity;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class MirrorWorkersTest {
+
+    private static final ByteSize MUCH = ByteSize.parse("10TiB");
+
+    @Test
+    void enoughWorkersForADayAreProposedAsFarAsThereAreBrokers() {
+        assertThat(new MirrorWorkers(1, 30, MUCH).findings())
+                .extracting(Finding::remedy)
+                .anyMatch(remedy -> remedy.contains("'mirrorWorkers: 7'"));
+        assertThat(new MirrorWorkers(1, 3, MUCH).findings())
+                .extracting(Finding::remedy)
+                .anyMatch(remedy -> remedy.contains("'mirrorWorkers: 3'"));
+    }
+
+    @Test
+    void soManyAreNotWarnedOf() {
+        MirrorWorkers seven = new MirrorWorkers(7, 30, MUCH);
+
+        assertThat(seven.copying()).isBetween(Duration.ofHours(20), Duration.ofDays(1));
+        assertThat(seven.findings()).extracting(Finding::severity).containsExactly(Severity.NOTE);
+    }
+}
