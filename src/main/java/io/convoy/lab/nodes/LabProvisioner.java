@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Makes nodes as processes on loopback addresses. What it knows stands in the lab's directory, so another process, or the
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentMap;
 public final class LabProvisioner implements Provisioner {
 
     private static final int ATTEMPTS = 3;
+    private static final Duration AT_HAND = Duration.ofMillis(500);
     private static final Duration POLITE_END = Duration.ofSeconds(5);
 
     private final LabHome home;
@@ -59,7 +61,7 @@ public final class LabProvisioner implements Provisioner {
         CompletableFuture<ServerSoftware> prepared = software.computeIfAbsent(
                 release,
                 wanted -> CompletableFuture.supplyAsync(() -> wanted.prepare(home), LabProvisioner::inBackground));
-        if (!prepared.isDone()) {
+        if (!isDoneSoon(prepared)) {
             return new ProvisionState.Underway("Fetching " + release);
         }
         try {
@@ -71,6 +73,13 @@ public final class LabProvisioner implements Provisioner {
         } catch (LabException e) {
             return new ProvisionState.Failed(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** What has been fetched before takes a moment only, and whoever is sent away comes back seconds later. */
+    private static boolean isDoneSoon(CompletableFuture<ServerSoftware> prepared) {
+        return prepared.handle((done, failure) -> true)
+                .completeOnTimeout(false, AT_HAND.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private static void inBackground(Runnable work) {
