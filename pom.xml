@@ -445,7 +445,7 @@
           <trimStackTrace>true</trimStackTrace>
           <!-- Tests of one package share clusters. -->
           <runOrder>alphabetical</runOrder>
-          <!-- One whole migration per engine and strategy; the profile "full" has the rest. -->
+          <!-- One whole migration per engine and family of strategies; the profile "full" has the rest. -->
           <includes>
             <include>**/*MigrationIT.java</include>
           </includes>
@@ -473,7 +473,8 @@
                 <id>default-test</id>
                 <configuration>
                   <excludedGroups>io.quarkus.test.junit.QuarkusTest</excludedGroups>
-                  <forkCount>2</forkCount>
+                  <!-- More than the cores: many of them wait for a database or a time-out. -->
+                  <forkCount>3</forkCount>
                   <argLine>@{argLine} ${tests.jvm}</argLine>
                 </configuration>
               </execution>

@@ -63,7 +63,8 @@ class AttackTest {
         clusters = fleet.approved(2, Duration.ofHours(1));
         program();
         given().post("/api/v1/waves/attacked/start").then().statusCode(200);
-        await().until(() -> fleet.state(clusters.get(0)).isPresent());
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> fleet.state(clusters.get(0)).isPresent());
     }
 
     private void program() {

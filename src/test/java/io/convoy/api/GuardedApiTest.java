@@ -23,6 +23,7 @@ import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.specification.RequestSpecification;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +124,7 @@ class GuardedApiTest {
                 .header("Retry-After", "60")
                 .body("detail", containsString("unknown tokens"));
         with(known).get("/api/v1/me").then().statusCode(200);
-        await().untilAsserted(() -> with(other)
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> with(other)
                 .get("/api/v1/audit?subject=access&last=1000")
                 .then()
                 .statusCode(200)

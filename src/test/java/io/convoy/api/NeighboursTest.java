@@ -47,13 +47,16 @@ class NeighboursTest {
                 .statusCode(200);
         given().post("/api/v1/waves/theirs/start").then().statusCode(200);
         given().post("/api/v1/waves/ours/start").then().statusCode(200);
-        await().until(() -> fleet.state(own.get(0)).isPresent());
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> fleet.state(own.get(0)).isPresent());
         given().contentType(ContentType.JSON)
                 .body("{\"reason\": \"outage at " + foreign.get(0) + "\"}")
                 .put("/api/v1/holds/region:" + fleet.region())
                 .then()
                 .statusCode(200);
-        await().until(() -> get("/api/v1/runs?cluster=" + own.get(0)).asString().contains("outage"));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() ->
+                        get("/api/v1/runs?cluster=" + own.get(0)).asString().contains("outage"));
     }
 
     @AfterEach

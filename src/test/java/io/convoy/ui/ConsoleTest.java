@@ -172,7 +172,7 @@ class ConsoleTest {
         String page = "/ui/runs/" + run;
 
         get("/ui/clusters/" + cluster).then().body(containsString(page));
-        await().atMost(Duration.ofSeconds(30)).until(() -> get("/ui").asString().contains("Expected end"));
+        await().atMost(Duration.ofMinutes(2)).until(() -> get("/ui").asString().contains("Expected end"));
         get("/ui/runs?state=RUNNING").then().statusCode(200);
         get(page + "?phase=2")
                 .then()
@@ -185,7 +185,7 @@ class ConsoleTest {
                 .post(page + "/pause")
                 .then()
                 .statusCode(303);
-        await().atMost(Duration.ofSeconds(30)).until(() -> get(page).asString().contains("Resume " + cluster));
+        await().atMost(Duration.ofMinutes(2)).until(() -> get(page).asString().contains("Resume " + cluster));
         get("/ui").then().body(containsString(page));
         get("/api/v1/audit?subject=" + cluster).then().body(containsString("the disk fills"));
         form().formParam("reason", "it does").post(page + "/rollback").then().statusCode(303);

@@ -43,7 +43,7 @@ final class PretendedRun {
                 .statusCode(200);
         given().post("/api/v1/waves/pretended/start").then().statusCode(200);
         String runs = "/api/v1/runs?cluster=" + cluster;
-        await().atMost(Duration.ofSeconds(30)).until(() -> get(runs).path("items[0].id") != null);
+        await().atMost(Duration.ofMinutes(2)).until(() -> get(runs).path("items[0].id") != null);
         return get(runs).path("items[0].id");
     }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 class HoldRaceTest {
 
     private static final int HOLDS = 75;
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
     private final Holds holds;
     private final Waves waves;

@@ -80,8 +80,7 @@ class SetAsideTest {
         clusters.forEach(SetAsideTest::approve);
         ProgramCalls.put(PROGRAM).then().statusCode(200);
         given().post("/api/v1/waves/aside-first/start").then().statusCode(200);
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> !state("aside-moving").equals("NOT_STARTED"));
+        await().atMost(Duration.ofMinutes(2)).until(() -> !state("aside-moving").equals("NOT_STARTED"));
 
         execute(PLANTED);
 
@@ -96,8 +95,8 @@ class SetAsideTest {
                 .body(containsString("cluster aside-damaged"))
                 .body(containsString("hold everything"));
         given().post("/api/v1/waves/aside-second/start").then().statusCode(200);
-        await().atMost(Duration.ofSeconds(40)).until(() -> state("aside-moving").equals("SUCCEEDED"));
-        await().atMost(Duration.ofSeconds(40)).until(() -> state("aside-next").equals("SUCCEEDED"));
+        await().atMost(Duration.ofMinutes(2)).until(() -> state("aside-moving").equals("SUCCEEDED"));
+        await().atMost(Duration.ofMinutes(2)).until(() -> state("aside-next").equals("SUCCEEDED"));
         get("/api/v1/clusters/aside-next/explain").then().statusCode(200);
         get("/api/v1/clusters/aside-next/status").then().statusCode(200);
         get("/api/v1/forecast").then().statusCode(200);

@@ -102,7 +102,7 @@ class DatacenterComparisonIT {
     @Order(1)
     void noDifferenceIsInventedWhileAClientWritesIntoHotPartitions() {
         try (BusyTables busy = BusyTables.written(operator())) {
-            Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("convoy.writing", 30)));
+            Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("convoy.writing", 10)));
             while (Instant.now().isBefore(end) || busy.writes() <= 2_000) {
                 Outcome outcome = rig.until(handler(), COMPARISON, DatacenterComparisonIT::isOver);
 

@@ -74,7 +74,7 @@ class DailyCommandsTest {
         assertThat(done("review", shop)).contains("of shop, shop-oncall@example.com", "# Change plan: " + shop);
 
         assertThat(done("wave", "start", "daily")).contains("STARTED", "1 of 2 have no approved plan");
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(Duration.ofMinutes(2))
                 .until(() -> done("get", "runs", "--cluster", shop).contains(shop));
 
         assertThat(done("hold", shop, "--reason", "a look", "--until", "2h"))

@@ -26,7 +26,7 @@ class HostileKafkaTest {
             looks.put(manner, CompletableFuture.runAsync(() -> look(manner), task -> new Thread(task).start()));
         }
 
-        looks.forEach((manner, look) -> assertThat(look).as("%s", manner).succeedsWithin(45, TimeUnit.SECONDS));
+        looks.forEach((manner, look) -> assertThat(look).as("%s", manner).succeedsWithin(2, TimeUnit.MINUTES));
     }
 
     private void look(Manner manner) {

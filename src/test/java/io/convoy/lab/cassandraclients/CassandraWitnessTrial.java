@@ -37,14 +37,14 @@ class CassandraWitnessTrial {
         CassandraWitness.createSchema(TestLab.operator(), Map.of("dc_old", 3));
 
         try (CassandraWitness witness = CassandraWitness.start(TestLab.application(), 100)) {
-            await().until(() -> witness.acknowledged() > 300);
+            await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledged() > 300);
             witness.phase("restart of a node");
             source.node("dc-old-2").stop();
             source.start(source.node("dc-old-2"));
             witness.phase("after a client cutover");
             witness.cutOver(TestLab.application().via(List.of("127.11.1.3"), "dc_old"));
             long atCutover = witness.acknowledged();
-            await().until(() -> witness.acknowledged() > atCutover + 300);
+            await().atMost(Duration.ofMinutes(2)).until(() -> witness.acknowledged() > atCutover + 300);
             WitnessReport report = witness.report(source.addresses());
 
             System.out.println(report.text());

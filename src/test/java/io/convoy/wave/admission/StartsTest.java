@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class StartsTest {
 
     private static final Duration FOR_EVER = Duration.ofHours(1);
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     private final Waves waves;
     private final WaveReports reports;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -32,12 +33,13 @@ class CoalescedTest {
         List<Integer> answers = new CopyOnWriteArrayList<>();
         Thread first = new Thread(() -> answers.add(work.get()));
         first.start();
-        await().until(() -> pieces.get() == 1);
+        await().atMost(Duration.ofMinutes(2)).until(() -> pieces.get() == 1);
         List<Thread> others = Stream.generate(() -> new Thread(() -> answers.add(work.get())))
                 .limit(20)
                 .toList();
         others.forEach(Thread::start);
-        await().until(() -> others.stream().allMatch(other -> other.getState() == Thread.State.WAITING));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> others.stream().allMatch(other -> other.getState() == Thread.State.WAITING));
         slow.countDown();
         first.join();
         for (Thread other : others) {
