@@ -31,6 +31,9 @@ public record NodeOrder(
     /** The key of {@code settings} under which a node that its plan has numbered finds its number. */
     public static final String NUMBER = "node.id";
 
+    /** In the settings of a step, stands for the address of each of its nodes; for nothing where the inventory names none. */
+    public static final String ADDRESS = "${node.address}";
+
     public NodeOrder {
         settings = java.util.Collections.unmodifiableMap(new TreeMap<>(settings));
     }
@@ -38,6 +41,8 @@ public record NodeOrder(
     /** Of a node that a step provides. */
     public static NodeOrder of(ClusterName cluster, ProvisionNodes step, PlannedNode node) {
         Map<String, String> settings = new TreeMap<>(step.settings());
+        settings.replaceAll(
+                (key, value) -> value.replace(ADDRESS, node.address().orElse("")));
         node.number().ifPresent(number -> settings.put(NUMBER, number.toString()));
         return new NodeOrder(
                 cluster,

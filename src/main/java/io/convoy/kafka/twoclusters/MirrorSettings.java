@@ -6,6 +6,7 @@ import io.convoy.kafka.model.InternalTopics;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
+import io.convoy.provision.NodeOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -108,12 +109,9 @@ public record MirrorSettings(TwoClusterMigration move) {
 
     /** Workers find each other through the destination, and pass work on by HTTP. */
     private void sharing(Map<String, String> properties) {
-        List<PlannedNode> workers = workers();
-        // Several get the same settings, and so listen where their machines do, as brokers.
-        String host = workers.size() == 1 ? workers.get(0).address().orElse("") : "";
-        properties.put("listeners", "http://" + host + ":" + PORT);
+        properties.put("listeners", "http://" + NodeOrder.ADDRESS + ":" + PORT);
         properties.put("dedicated.mode.enable.internal.rest", "true");
-        properties.put("tasks.max", String.valueOf(TASKS_A_WORKER * workers.size()));
+        properties.put("tasks.max", String.valueOf(TASKS_A_WORKER * workers().size()));
         // The tasks of one that has died would rest for five minutes.
         properties.put(move.destination() + ".scheduled.rebalance.max.delay.ms", "0");
     }
@@ -147,9 +145,8 @@ public record MirrorSettings(TwoClusterMigration move) {
         // Brokers take requests of 100 MiB; topics say themselves how large their records may be.
         properties.put(to + "max.request.size", MEBIBYTE * 96 + "");
         properties.put(to + "buffer.memory", MEBIBYTE * 128 + "");
-        // Records are copied in one transaction with the note that they were: one that dies copies nothing twice. With
-        // one
-        // transaction for each fetch the notes would soon be more than the records.
+        // Records are copied in one transaction with the note that they were: one that dies copies nothing twice.
+        // With one transaction for each fetch the notes would soon be more than the records.
         properties.put(move.destination() + ".exactly.once.source.support", "enabled");
         properties.put(flow + "transaction.boundary", "interval");
         properties.put(flow + "transaction.boundary.interval.ms", "2000");
@@ -167,8 +164,8 @@ public record MirrorSettings(TwoClusterMigration move) {
         properties.put("emit.checkpoints.interval.seconds", seconds);
         properties.put("refresh.groups.interval.seconds", seconds);
         properties.put("refresh.topics.interval.seconds", "10");
-        // A group is put at the last record that is known on both sides: with the usual 100 it would read up to so many
-        // twice.
+        // A group is put at the last record that is known on both sides:
+        // with the usual 100 it would read up to so many twice.
         properties.put("offset.lag.max", "10");
         // Nothing is written to the source.
         properties.put("offset-syncs.topic.location", "target");

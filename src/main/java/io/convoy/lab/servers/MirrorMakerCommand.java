@@ -35,7 +35,7 @@ record MirrorMakerCommand(NodeDescription node, NodeDirectory directory, ServerS
 
     private String properties() {
         Map<String, String> settings = new TreeMap<>(node.settings());
-        // Nodes share this machine: none may listen on all its addresses.
+        // One that was ordered without an address would listen on all addresses of this machine.
         settings.put("listeners", "http://" + node.address() + ":" + MirrorMakerKind.REST_PORT);
         return settings.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\") + "\n")

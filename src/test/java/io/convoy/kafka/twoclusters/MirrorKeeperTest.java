@@ -43,7 +43,7 @@ class MirrorKeeperTest {
             assertThat(order.address()).isEqualTo(planned.nodes().get(0).address());
             assertThat(order.placement().datacenter()).isEqualTo(planned.datacenter());
             assertThat(order.version()).isEqualTo(planned.version());
-            assertThat(order.settings()).isEqualTo(planned.settings());
+            assertThat(order.settings()).isEqualTo(NodeOrder.of(cluster.name(), planned, planned.nodes().get(0)).settings());
         });
     }
 
@@ -97,6 +97,16 @@ class MirrorKeeperTest {
 
         assertThat(recorder.orders).hasSize(3);
         assertThat(recorder.stopped).extracting(NodeOrder::node).containsExactly("dc_new-mirror-2");
+    }
+
+    @Test
+    void eachWorkerListensOnItsOwnAddressOnly() {
+        Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
+
+        keeper(recorder, Optional.empty()).tend(KafkaRig.withMirrorWorkers((KafkaCluster) cluster, 3), NOW);
+
+        assertThat(recorder.orders).hasSize(3).allSatisfy(order -> assertThat(order.settings())
+                .containsEntry("listeners", "http://" + order.address().orElseThrow() + ":8083"));
     }
 
     private String tend(ProvisionState state) {
