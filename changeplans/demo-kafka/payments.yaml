@@ -282,8 +282,8 @@ steps:
           number: 3
     undo:
       why: The point of no return has been passed.
-    why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime. Those that vote stop one at a time, the active one last, and lose their votes before they are deleted."
-    expected: PT1M
+    why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime. Those that vote stop one at a time, the active one last, and lose their votes (kafka-metadata-quorum.sh remove-controller) before they are deleted."
+    expected: PT3M
     limit: PT15M
   - id: 110-leave-dc_old
     phase: retirement

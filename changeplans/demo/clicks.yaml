@@ -338,7 +338,7 @@ steps:
     undo:
       why: The point of no return has been passed.
     why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime."
-    expected: PT1M
+    expected: PT3M
     limit: PT15M
   - id: 120-leave-kafka_old
     phase: retirement

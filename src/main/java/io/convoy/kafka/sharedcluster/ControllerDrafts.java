@@ -103,8 +103,9 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                                 move.nodes().cluster().version(),
                                 nodes),
                         PER_NODE.multipliedBy(nodes.size()))
-                .because("One at a time, the active one last: each stops, loses its vote, and only then is deleted. One"
-                        + " that ran could take its vote back (" + VoterChange.JOINS_BY_ITSELF + ").")
+                .because("One at a time, the active one last: each stops, loses its vote (kafka-metadata-quorum.sh"
+                        + " remove-controller), and only then is deleted. One that ran could take its vote back ("
+                        + VoterChange.JOINS_BY_ITSELF + ").")
                 .notUndone("The point of no return has been passed.");
     }
 }

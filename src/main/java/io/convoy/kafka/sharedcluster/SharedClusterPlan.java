@@ -203,13 +203,13 @@ public final class SharedClusterPlan {
                         "retire-" + source,
                         "Stop the brokers of " + source,
                         new RetireNodes(source, SOFTWARE, move.nodes().cluster().version(), move.numberedSources()),
-                        PER_NODE)
-                .because(
-                        "They have no partition and no client. Convoy checks this again right before each broker"
-                                + " stops, and first moves partitions that were created in the meantime."
-                                + (move.quorum().isEmpty()
-                                        ? ""
-                                        : " Those that vote stop one at a time, the active one last, and lose their votes before they are deleted."))
+                        PER_NODE.multipliedBy(move.sources().size()))
+                .because("They have no partition and no client. Convoy checks this again right before each broker"
+                        + " stops, and first moves partitions that were created in the meantime."
+                        + (move.quorum().isEmpty()
+                                ? ""
+                                : " Those that vote stop one at a time, the active one last, and lose their votes"
+                                        + " (kafka-metadata-quorum.sh remove-controller) before they are deleted."))
                 .notUndone("The point of no return has been passed.");
     }
 
