@@ -40,8 +40,8 @@ record RemoteReference(String address, int port, ObjID id) {
     /** By which stubs reach the object through these sockets. */
     RemoteRef through(ForeignSockets sockets) throws IOException {
         RMIClientSocketFactory own = new Sockets(address, sockets);
-        // The JDK gives sockets of one's own to references to registries only; such a one can read itself anew as any
-        // other.
+        // The JDK gives sockets of one's own to references to registries only; such a
+        // one can read itself anew as any other.
         RemoteRef reference = ((RemoteObject) LocateRegistry.getRegistry(address, port, own)).getRef();
         try (ObjectInputStream form = new Form(own)) {
             reference.readExternal(form);

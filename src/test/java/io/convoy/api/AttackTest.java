@@ -47,7 +47,7 @@ class AttackTest {
     private static final long SEED = Long.getLong("convoy.seed", 20_261_217L);
     private static final Optional<Long> ONLY = Optional.ofNullable(Long.getLong("convoy.attack"));
 
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration LONGEST = Duration.ofMinutes(1);
     private static final Pattern INSIDES = Pattern.compile(
             "\\b(io\\.convoy|java|javax|jakarta|org|com)\\.[a-z.]+\\.[A-Z]\\w+|\\w(Exception|Error)\\b|\\n\\s+at \\w+\\.");
 

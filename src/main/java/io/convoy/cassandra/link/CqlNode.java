@@ -66,8 +66,8 @@ public final class CqlNode {
             return session.execute(statement.setTimeout(limit).setIdempotent(false))
                     .all();
         } catch (NoNodeAvailableException e) {
-            // Its process is gone, or was: a session that is opened anew finds out, and does not wait as a broken one
-            // does.
+            // Its process is gone, or was: a session that is opened anew finds out,
+            // and does not wait as a broken one does.
             close();
             throw new UnreachableException("CQL of " + endpoint + " lost its connection", e);
         } catch (AllNodesFailedException e) {

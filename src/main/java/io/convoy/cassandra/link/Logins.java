@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 public final class Logins {
 
-    // Clusters without authentication ask for none, and those with it refuse this one; the driver takes no empty
-    // password.
+    // Clusters without authentication ask for none, and those with it refuse this
+    // one; the driver takes no empty password.
     private static final Login ANONYMOUS = new Login("anonymous", "anonymous");
 
     private final Credentials credentials;

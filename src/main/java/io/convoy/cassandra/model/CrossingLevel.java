@@ -18,7 +18,7 @@ public enum CrossingLevel {
      */
     List<String> ownKeyspaces() {
         return switch (this) {
-            case QUORUM, EACH_QUORUM -> List.of("system_auth");
+            case QUORUM, EACH_QUORUM -> List.of(Keyspace.SYSTEM_AUTH);
             case ONE -> List.of("system", "system_schema");
             case SERIAL, ALL, TWO, THREE -> List.of();
         };

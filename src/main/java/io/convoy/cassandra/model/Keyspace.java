@@ -7,6 +7,9 @@ import java.util.Set;
 /** A keyspace of whatever strategy, but for those that Cassandra keeps for each node alone. */
 public record Keyspace(String name, Replication replication, List<Table> tables) {
 
+    /** Holds the roles: without it nobody can log in. */
+    public static final String SYSTEM_AUTH = "system_auth";
+
     /**
      * One table.
      *
@@ -31,7 +34,7 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
 
     /** Cassandra's own, Reaper's and Stargate's: k8ssandra-operator replicates them to all its datacenters, and puts back what others change. */
     public static boolean isKeptByOperators(String name) {
-        return Set.of("system_auth", "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth")
+        return Set.of(SYSTEM_AUTH, "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth")
                 .contains(name);
     }
 }

@@ -1,5 +1,7 @@
 package io.convoy.cassandra.preflight;
 
+import static io.convoy.cassandra.model.Keyspace.SYSTEM_AUTH;
+
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.Member;
 import io.convoy.inventory.model.Target.KeyspaceWish;
@@ -20,8 +22,6 @@ import java.util.TreeMap;
  */
 public record KeyspaceMove(
         String name, Replication found, Replication settled, Replication spread, boolean placementKept, String source) {
-
-    static final String SYSTEM_AUTH = "system_auth";
 
     private static final String SIMPLE_FACTOR = "replication_factor";
     private static final List<String> FIRST = List.of(SYSTEM_AUTH, "system_distributed", "system_traces");

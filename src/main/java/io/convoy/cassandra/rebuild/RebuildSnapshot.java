@@ -52,8 +52,8 @@ record RebuildSnapshot(
         List<KeyspaceCopy> copies = new ArrayList<>();
         for (String name : names) {
             Replication replication = replicationOf(name, replications);
-            // To tell the ranges of a large ring costs a node much, and they are the same for all keyspaces that are
-            // replicated alike.
+            // To tell the ranges of a large ring costs a node much, and they are the same for
+            // all keyspaces that are replicated alike.
             List<OwnedRange> alike = ranges.computeIfAbsent(replication, ignored -> link.ranges()
                     .of(name, replication, ring.fingerprint(), jmx)
                     .ranges());

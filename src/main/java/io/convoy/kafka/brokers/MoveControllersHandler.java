@@ -60,8 +60,8 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
         }
         if (surplus.isPresent()) {
             live.removeVoter(surplus.get());
-            // For a moment nobody leads. Who is asked then may pass the question on to the old leader, which stays
-            // silent.
+            // For a moment nobody leads. Who is asked then may pass the question on to
+            // the old leader, which stays silent.
             return Outcome.waiting(
                     "Controller " + surplus.get().id() + " gives up its vote",
                     surplus.get().id() == quorum.leader() ? LATER : SOON);

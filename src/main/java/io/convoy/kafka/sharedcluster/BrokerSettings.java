@@ -34,8 +34,8 @@ final class BrokerSettings {
 
     public static Map<String, String> of(SharedClusterMigration move) {
         Map<String, String> settings = new TreeMap<>(move.inherited().common());
-        // A follower that meets a changed leader waits this long, and producers with it: a second, unless told
-        // otherwise.
+        // A follower that meets a changed leader waits this long, and producers with
+        // it: a second, unless told otherwise.
         settings.put("replica.fetch.backoff.ms", Integer.toString(BACKOFF_MILLIS));
         settings.put("replica.fetch.wait.max.ms", Integer.toString(FETCH_WAIT_MILLIS));
         settings.putAll(new LinkSpeed(move).settings());

@@ -42,8 +42,8 @@ public final class PodHttp {
     /** Shows {@code tls.crt} and {@code tls.key} of a secret, and believes its {@code ca.crt} alone. */
     public static PodHttp mutualTls(Resource secret) {
         try {
-            // Vert.x reads keys of all three forms that cert-manager writes; an instance of it is needed only for
-            // files.
+            // Vert.x reads keys of all three forms that cert-manager writes; an
+            // instance of it is needed only for files.
             KeyManagerFactory keys = new PemKeyCertOptions()
                     .setCertValue(entry(secret, "tls.crt"))
                     .setKeyValue(entry(secret, "tls.key"))

@@ -116,8 +116,8 @@ public final class TableDropper implements AutoCloseable {
         try {
             execute("CREATE TABLE %s.%s (id int PRIMARY KEY, note text)".formatted(KEYSPACE, table), false);
         } catch (AlreadyExistsException e) {
-            // The driver tried again after the grant had failed, as it does while no quorum of each datacenter has
-            // roles.
+            // The driver tried again after the grant had failed, as it does while no
+            // quorum of each datacenter has roles.
             ungranted.incrementAndGet();
             return;
         }

@@ -81,8 +81,8 @@ final class ServerProcess {
 
     private Process fork(Launch launch, ServerCommand command) {
         List<String> words = new ArrayList<>();
-        // In a session of its own: Ctrl-C in a terminal reaches whoever owns the lab, who then ends the servers in
-        // order.
+        // In a session of its own: Ctrl-C in a terminal reaches whoever owns the
+        // lab, who then ends the servers in order.
         findSetsid().ifPresent(words::add);
         words.addAll(List.of("/bin/sh", "-c", TELL_PROCESS_ID_THEN_EXEC, launch.mark()));
         words.add(directory.processIdOf(launch).toString());

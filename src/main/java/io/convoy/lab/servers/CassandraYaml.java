@@ -29,8 +29,8 @@ final class CassandraYaml {
 
     private static Map<String, String> small() {
         Map<String, String> keys = new LinkedHashMap<>();
-        // Random tokens: two nodes that allocate at once, from an empty ring, both choose the same ones, and one loses
-        // them.
+        // Random tokens: two nodes that allocate at once, from an empty ring, both
+        // choose the same ones, and one loses them.
         keys.put("num_tokens", "4");
         keys.put("partitioner", "org.apache.cassandra.dht.Murmur3Partitioner");
         keys.put("endpoint_snitch", "GossipingPropertyFileSnitch");
@@ -46,8 +46,8 @@ final class CassandraYaml {
         keys.put("file_cache_size", "32MiB");
         keys.put("networking_cache_size", "32MiB");
         keys.put("key_cache_size", "4MiB");
-        // A dozen servers share the cores of one machine: threads that wake each other for nothing cost more than the
-        // work.
+        // A dozen servers share the cores of one machine: threads that wake each
+        // other for nothing cost more than the work.
         keys.put("concurrent_reads", "4");
         keys.put("concurrent_writes", "4");
         keys.put("concurrent_counter_writes", "2");

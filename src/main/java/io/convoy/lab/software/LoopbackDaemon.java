@@ -58,8 +58,8 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
                     new LoopbackDaemon(address, SSLServerSocketFactory.getDefault()),
                     Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::user));
         }
-        // Tells Cassandra that somebody else has opened JMX (CASSANDRA-11540). On the command line it would start the
-        // agent.
+        // Tells Cassandra that somebody else has opened JMX (CASSANDRA-11540). On the
+        // command line it would start the agent.
         System.setProperty("com.sun.management.jmxremote.port", arguments[1]);
         try {
             Class.forName(arguments[2]).getMethod("main", String[].class).invoke(null, (Object) new String[0]);

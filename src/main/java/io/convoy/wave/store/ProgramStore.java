@@ -71,8 +71,8 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     /** Nobody else admits or changes the program until the transaction ends. */
     public void lock() {
         if (findById(ProgramRow.ONLY, LockModeType.PESSIMISTIC_WRITE) == null) {
-            // There is no row yet for which to wait; this lock lets others look for it, and nobody else write the first
-            // one.
+            // There is no row yet for which to wait; this lock lets others look for it,
+            // and nobody else write the first one.
             getEntityManager()
                     .createNativeQuery("lock table program in share row exclusive mode")
                     .executeUpdate();

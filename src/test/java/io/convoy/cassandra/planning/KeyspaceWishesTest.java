@@ -6,6 +6,7 @@ import io.convoy.cassandra.model.TestClusters;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.KeyspaceWish;
+import io.convoy.inventory.model.TargetBuilder;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.plan.model.ChangePlan;
@@ -61,18 +62,9 @@ class KeyspaceWishesTest {
 
     private static ChangePlan plan(KeyspaceWish wish) {
         CassandraCluster orders = TestClusters.orders();
-        Target target = orders.target().orElseThrow();
-        Target wished = new Target(
-                target.strategy(),
-                target.datacenters(),
-                target.cutover(),
-                target.throttle(),
-                target.canaryTopic(),
-                target.zookeeperServers(),
-                target.access(),
-                target.clients(),
-                List.of(wish),
-                Optional.empty());
+        Target wished = new TargetBuilder(orders.target().orElseThrow())
+                .keyspaces(List.of(wish))
+                .build();
         return new AddDatacenterPlan(TestClusters.POLICY)
                 .of(
                         "acme",

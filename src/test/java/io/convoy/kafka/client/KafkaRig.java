@@ -20,6 +20,7 @@ import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.TargetBuilder;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MovingNodes;
@@ -95,19 +96,11 @@ public final class KafkaRig implements AutoCloseable {
                         .map(datacenter -> with(datacenter, old))
                         .toList(),
                 cluster.access(),
-                cluster.target()
-                        .map(target -> new Target(
-                                target.strategy(),
-                                target.datacenters().stream()
-                                        .map(each ->
-                                                new TargetDatacenter(with(each.datacenter(), fresh), each.replaces()))
-                                        .toList(),
-                                target.cutover(),
-                                target.throttle(),
-                                target.canaryTopic(),
-                                target.zookeeperServers(),
-                                target.access(),
-                                target.clients())),
+                cluster.target().map(target -> new TargetBuilder(target)
+                        .datacenters(target.datacenters().stream()
+                                .map(each -> new TargetDatacenter(with(each.datacenter(), fresh), each.replaces()))
+                                .toList())
+                        .build()),
                 cluster.metadata()));
     }
 
@@ -191,18 +184,7 @@ public final class KafkaRig implements AutoCloseable {
 
     /** Another one for the same cluster, reached in these ways. */
     public KafkaRig reachedBy(Access access, Optional<Access> ofTarget) {
-        return new KafkaRig(with(
-                cluster,
-                Optional.of(access),
-                target -> new Target(
-                        target.strategy(),
-                        target.datacenters(),
-                        target.cutover(),
-                        target.throttle(),
-                        target.canaryTopic(),
-                        target.zookeeperServers(),
-                        ofTarget,
-                        target.clients())));
+        return new KafkaRig(with(cluster, Optional.of(access), target -> target.access(ofTarget)));
     }
 
     /** Another one for the same cluster, with a canary that writes there. */
@@ -211,18 +193,7 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     public static KafkaCluster withCanary(KafkaCluster cluster, String topic) {
-        return with(
-                cluster,
-                cluster.access(),
-                target -> new Target(
-                        target.strategy(),
-                        target.datacenters(),
-                        target.cutover(),
-                        target.throttle(),
-                        Optional.of(topic),
-                        target.zookeeperServers(),
-                        target.access(),
-                        target.clients()));
+        return with(cluster, cluster.access(), target -> target.canaryTopic(topic));
     }
 
     /** Another one for the same cluster, whose MirrorMaker has so many processes. */
@@ -231,28 +202,16 @@ public final class KafkaRig implements AutoCloseable {
     }
 
     public static KafkaCluster withMirrorWorkers(KafkaCluster cluster, int workers) {
-        return with(
-                cluster,
-                cluster.access(),
-                target -> new Target(
-                        target.strategy(),
-                        target.datacenters(),
-                        target.cutover(),
-                        target.throttle(),
-                        target.canaryTopic(),
-                        target.zookeeperServers(),
-                        target.access(),
-                        target.clients(),
-                        target.keyspaces(),
-                        Optional.of(workers)));
+        return with(cluster, cluster.access(), target -> target.mirrorWorkers(workers));
     }
 
-    private static KafkaCluster with(KafkaCluster cluster, Optional<Access> access, UnaryOperator<Target> change) {
+    private static KafkaCluster with(
+            KafkaCluster cluster, Optional<Access> access, UnaryOperator<TargetBuilder> change) {
         return new KafkaCluster(
                 cluster.profile(),
                 cluster.datacenters(),
                 access,
-                cluster.target().map(change),
+                cluster.target().map(TargetBuilder::new).map(change).map(TargetBuilder::build),
                 cluster.metadata());
     }
 

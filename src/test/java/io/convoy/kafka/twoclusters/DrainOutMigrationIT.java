@@ -176,8 +176,8 @@ class DrainOutMigrationIT {
                                         && part.detail()
                                                 .startsWith("lags by 4 in 1 partition and has no active member")));
 
-        // As an application does that commits each record it handled: the transaction's mark behind it is never
-        // committed.
+        // As an application does that commits each record it handled: the
+        // transaction's mark behind it is never committed.
         commit("slow", 5);
 
         assertThat(rig.complete(handler, step)).anyMatch(line -> line.startsWith("witness: read to the end of 3"));

@@ -113,16 +113,24 @@ class AftercareTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"a,deployed,left", "a,failed,left", "a,uninstalled,gone", "another,deployed,gone"})
+    void aReleaseIsLeftAsLongAsHelmHasARecordOfIt(String release, String status, String verdict) {
+        revision(release, status);
+
+        assertThat(report("a")).contains("orders/a is " + verdict);
+    }
+
     @Test
     void aReleaseIsCalledGoneOnlyWhereHelmsRecordsWereRead() {
-        revision("a", "failed");
-        revision("b", "uninstalled");
-        ReportReleases step = new ReportReleases(List.of(new Release("orders", "a"), new Release("orders", "b")));
-        ReportReleasesHandler handler = new ReportReleasesHandler(sides);
-
-        assertThat(handler.advance(step, context).toString()).contains("orders/a is left", "orders/b is gone");
         sides.old.allow(permission -> permission.kind() != ResourceKind.SECRET);
-        assertThat(handler.advance(step, context).toString()).contains("orders/b may be left");
+
+        assertThat(report("a")).contains("orders/a may be left");
+    }
+
+    private String report(String release) {
+        ReportReleases step = new ReportReleases(List.of(new Release("orders", release)));
+        return new ReportReleasesHandler(sides).advance(step, context).toString();
     }
 
     private void revision(String release, String status) {
