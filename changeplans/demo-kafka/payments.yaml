@@ -137,7 +137,7 @@ steps:
           node: dc-new-3
           rack: dc_new-r3
     undo:
-      why: Kafka fences stopped brokers automatically. An empty registered broker does no harm.
+      why: This step changes nothing. Brokers are unregistered when they are deleted.
     why: Replicas are placed by rack. A broker in the wrong rack would break that placement.
     expected: PT1M
     limit: PT15M

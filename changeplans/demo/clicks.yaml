@@ -217,7 +217,7 @@ steps:
           node: kafka-new-3
           rack: kafka_new-r1
     undo:
-      why: Kafka fences stopped brokers automatically. An empty registered broker does no harm.
+      why: This step changes nothing. Brokers are unregistered when they are deleted.
     why: Replicas are placed by rack. A broker in the wrong rack would break that placement.
     expected: PT1M
     limit: PT15M

@@ -34,12 +34,12 @@ public class DiscardGuard {
     public Optional<Outcome> objection(RetireNodes step, StepContext context) {
         return first(step, each -> each.obstacle(context, step, step.nodes()))
                 .or(() -> difference(context))
-                .or(() -> first(step, each -> each.votes(context, step, step.nodes())));
+                .or(() -> first(step, each -> each.withdrawal(context, step, step.nodes())));
     }
 
     /** What their cluster still has of some of the step's nodes. */
     Optional<Outcome> obstacle(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
-        return first(step, each -> each.obstacle(context, step, nodes).or(() -> each.votes(context, step, nodes)));
+        return first(step, each -> each.obstacle(context, step, nodes).or(() -> each.withdrawal(context, step, nodes)));
     }
 
     private Optional<Outcome> first(RetireNodes step, Function<Membership, Optional<Outcome>> question) {

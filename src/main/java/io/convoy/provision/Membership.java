@@ -25,8 +25,11 @@ public interface Membership {
      */
     Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes);
 
-    /** The same for votes. Taking one may stop its node, so this is asked only when nothing else stands in the way. */
-    default Optional<Outcome> votes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+    /**
+     * The same for what ends only with their processes: votes, and being given new data. It may stop them, keeping their disks, so it
+     * is asked only when nothing else stands in the way.
+     */
+    default Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         return Optional.empty();
     }
 }

@@ -50,6 +50,10 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             }
             tally.add(node, isGone ? new ProvisionState.Absent() : provisioner.retire(order));
         }
-        return tally.outcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
+        Outcome outcome = tally.outcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
+        // Where people stop nodes, these count as gone at once, and their disks are deleted when the step is done.
+        return outcome instanceof Outcome.Done
+                ? guard.obstacle(step, context, step.nodes()).orElse(outcome)
+                : outcome;
     }
 }

@@ -73,6 +73,20 @@ class RetireNodesHandlerTest {
     }
 
     @Test
+    void theStepIsNotDoneIfSomethingCameToANodeThatPeopleHaveJustStopped() {
+        Membership late = new Members() {
+            @Override
+            public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+                members.add("two");
+                there.clear();
+                return Optional.empty();
+            }
+        };
+
+        assertThat(advance(late)).isInstanceOf(Outcome.Blocked.class);
+    }
+
+    @Test
     void nothingIsDiscardedWhileTheClusterDiffersFromItsPlan() {
         differences.add(new Difference("broker 9", "new", "no broker of this number"));
 
@@ -87,7 +101,7 @@ class RetireNodesHandlerTest {
         Outcome stopping = Outcome.waiting("one stops, before it loses its vote", Duration.ZERO);
         Membership voters = new Members() {
             @Override
-            public Optional<Outcome> votes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+            public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 asked.add("votes");
                 return Optional.of(stopping);
             }

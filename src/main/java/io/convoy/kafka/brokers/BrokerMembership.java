@@ -13,9 +13,11 @@ import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.provision.Membership;
+import io.convoy.provision.NodeOrder;
 import io.convoy.provision.Provisioners;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +41,14 @@ public final class BrokerMembership implements Membership {
     private final MovePartitionsHandler mover;
     private final LateReplicas late;
     private final LateVotes votes;
+    private final EmptyBrokers empty;
 
     public BrokerMembership(KafkaConnections links, MovePartitionsHandler mover, Provisioners provisioners) {
         this.links = links;
         this.mover = mover;
         this.late = new LateReplicas(mover);
         this.votes = new LateVotes(provisioners);
+        this.empty = new EmptyBrokers(provisioners);
     }
 
     @Override
@@ -66,18 +70,24 @@ public final class BrokerMembership implements Membership {
         }
         Set<Integer> leaving = ids(step.nodes(), alive);
         Set<Integer> asked = ids(nodes, alive);
+        EmptyBrokers.stopped(asked, alive, replicas.keySet()).forEach(live::unregister);
         return asked.stream().anyMatch(id -> replicas.containsKey(new BrokerId(id)))
                 ? Optional.of(late.moveFrom(leaving, alive, replicas.keySet(), context))
                 : Optional.empty();
     }
 
     @Override
-    public Optional<Outcome> votes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
+    public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         if (isGivenUp(context, step)) {
             return Optional.empty();
         }
         LiveCluster live = links.to(context.cluster());
-        return votes.of(ids(nodes, live.brokers()), live, step, context);
+        LiveBrokers alive = live.brokers();
+        List<NodeOrder> up = nodes.stream()
+                .filter(node -> !Collections.disjoint(ids(List.of(node), alive), alive.ids()))
+                .map(node -> NodeOrder.of(context.cluster().name(), step, node))
+                .toList();
+        return votes.of(ids(nodes, alive), live, step, context).or(() -> empty.stop(up));
     }
 
     private boolean isGivenUp(StepContext context, RetireNodes step) {

@@ -1,5 +1,6 @@
 package io.convoy.kafka.partitions;
 
+import java.util.Collection;
 import io.convoy.base.RunId;
 import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.model.BrokerId;
@@ -69,6 +70,13 @@ record MissingBrokers(Duration forGood, Map<RunId, Map<BrokerId, Instant>> since
 
         Missing {
             since = new TreeMap<>(since);
+        }
+
+        /** The same where nobody waits for these, because they were stopped on purpose. */
+        Missing givingUp(Collection<Integer> stopped) {
+            Map<BrokerId, Instant> longer = new HashMap<>(since);
+            stopped.forEach(id -> longer.replace(new BrokerId(id), now.minus(forGood)));
+            return new Missing(longer, idle, forGood, now);
         }
 
         /** All with whom the move does not reckon. */

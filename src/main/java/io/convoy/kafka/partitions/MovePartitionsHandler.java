@@ -88,11 +88,12 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
 
     @Override
     public Outcome advance(MovePartitions step, StepContext context, StepMemory<MoveMemory> memory) {
-        return advance(step, context, memory, step.destination());
+        return advance(step, context, memory, List.of());
     }
 
+    /** @param retiring brokers that have been emptied before, and may have been stopped since */
     private Outcome advance(
-            MovePartitions step, StepContext context, StepMemory<MoveMemory> memory, List<Integer> admitted) {
+            MovePartitions step, StepContext context, StepMemory<MoveMemory> memory, List<Integer> retiring) {
         LiveCluster live = links.to(context.cluster());
         Optional<WatchedMove> known =
                 Optional.ofNullable(watched.remove(context.run())).filter(move -> move.isSeenAgain(step, live));
@@ -103,8 +104,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         long began = System.nanoTime();
         KafkaView view = live.look();
         NewPartitions fresh = new NewPartitions(step, live, view);
+        List<Integer> admitted = Stream.concat(retiring.stream(), step.destination().stream()).toList();
         admissions.admit(context.run(), fresh.alive(admitted), fresh::admit);
-        Missing away = missing.look(context.run(), step, view, context.now());
+        Missing away = missing.look(context.run(), step, view, context.now()).givingUp(retiring);
         Outcome outcome = away.told(told(step, context, memory, view, round -> look(round, away, began)));
         if (outcome instanceof Outcome.Done done) {
             admissions.end(context.run());
@@ -126,9 +128,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
     public Outcome drain(MovePartitions step, StepContext context) {
         StepMemory<MoveMemory> memory =
                 new StepMemory<>(Optional.of(late.getOrDefault(context.run(), MoveMemory.NOTHING)));
-        List<Integer> all = Stream.concat(step.source().stream(), step.destination().stream())
-                .toList();
-        Outcome outcome = advance(step, context, memory, all);
+        Outcome outcome = advance(step, context, memory, step.source());
         if (outcome instanceof Outcome.Done) {
             late.remove(context.run());
         } else {

@@ -28,13 +28,6 @@ public record AssignmentDecision(Assignment from, Assignment to) {
         return lost.isEmpty() ? this : new AssignmentDecision(from.without(lost), to.without(lost));
     }
 
-    /** Whether the target is still one: each of its brokers is in the destination, or was never to be left. */
-    boolean isGood(PartitionId partition, Set<BrokerId> destinations) {
-        List<BrokerId> before = from.of(partition).orElse(List.of());
-        return to.of(partition).orElse(List.of()).stream()
-                .allMatch(broker -> destinations.contains(broker) || before.contains(broker));
-    }
-
     /** Whether a running reassignment of this partition is a part of this decision, on the way there or back. */
     public boolean explains(PartitionState partition) {
         Set<BrokerId> before = new HashSet<>(from.of(partition.id()).orElse(List.of()));

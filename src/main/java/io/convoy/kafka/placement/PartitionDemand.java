@@ -34,12 +34,12 @@ public record PartitionDemand(
     private static PartitionDemand of(
             PartitionState state, AssignmentDecision settled, SourceAndDestination sides, Set<BrokerId> destinations) {
         Optional<List<BrokerId>> before = settled.to().of(state.id());
-        return before.filter(ignored -> settled.isGood(state.id(), destinations))
+        return before.filter(destinations::containsAll)
                 .map(target -> settled(state, target))
                 .orElseGet(() -> undecided(
                         state,
                         sides.replicationFactor(before.map(List::size)
-                                .orElse(state.replicas().present().size())),
+                                .orElse(state.listed().present().size())),
                         destinations));
     }
 

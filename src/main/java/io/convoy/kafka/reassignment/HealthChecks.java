@@ -96,6 +96,7 @@ public record HealthChecks(ReassignmentRequest request, Set<BrokerId> known) {
 
     private boolean isSomebodyElses(PartitionState partition) {
         return partition.replicas().isBeingReassigned()
+                && !partition.waitsForLostBroker()
                 && !request.settled().explains(partition)
                 && !request.settled().without(request.sides().lost()).explains(partition);
     }

@@ -38,7 +38,7 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
 
     /** Whether the cluster has been asked for what comes next, and goes on by itself. */
     boolean isUnderWay() {
-        return next().map(phase -> switch (phase) {
+        return !now.waitsForLostBroker() && next().map(phase -> switch (phase) {
                     case ADD -> replicas().isMovingTo(added());
                     case ELECT -> replicas().isBeingReassigned();
                     case FINISH -> replicas().isMovingTo(target);
@@ -114,7 +114,7 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
     }
 
     private boolean needsFinish() {
-        return replicas().isBeingReassigned() || !replicas().assigned().equals(target);
+        return now.listsLostBroker() || replicas().isBeingReassigned() || !replicas().assigned().equals(target);
     }
 
     private List<BrokerId> first() {

@@ -83,7 +83,7 @@ public final class ReassignmentPlanner {
                     request.settled()
                             .from()
                             .of(partition.id())
-                            .orElse(partition.replicas().present()));
+                            .orElse(partition.listed().present()));
         }
         return new Assignment(before);
     }

@@ -139,7 +139,7 @@ public final class SharedClusterPlan {
                         new JoinBrokers(target, move.destinations()),
                         PER_NODE)
                 .because("Replicas are placed by rack. A broker in the wrong rack would break that placement.")
-                .notUndone("Kafka fences stopped brokers automatically. An empty registered broker does no harm.");
+                .notUndone("This step changes nothing. Brokers are unregistered when they are deleted.");
     }
 
     private static StepDraft partitions(SharedClusterMigration move, Duration copying) {

@@ -24,6 +24,7 @@ public final class StepDriver {
     private final Patience patience;
     private final Predicate<RuntimeException> endsAttempt;
     private Optional<String> memory = Optional.empty();
+    private RunState.Direction direction = RunState.Direction.FORWARD;
     private Outcome last = Outcome.waiting("not begun", Duration.ZERO);
 
     /** @param endsAttempt which exceptions are, as for the runner, the end of an attempt only; others end the test */
@@ -77,6 +78,11 @@ public final class StepDriver {
         assertThat(wished).as("%s: %s", step, seen).isTrue();
     }
 
+    /** From now on handlers are told that the run is being rolled back. */
+    public void turnBack() {
+        direction = RunState.Direction.BACK;
+    }
+
     /** What handlers have remembered is forgotten. */
     public void forget() {
         memory = Optional.empty();
@@ -85,7 +91,7 @@ public final class StepDriver {
     private <S extends Step, M extends Record> Outcome call(StepHandler<S, M> handler, S step) {
         Instant now = Instant.now();
         StepContext context = new StepContext(
-                RUN, new StepId("step"), RunState.Direction.FORWARD, cluster, 1, now, now, Optional.empty());
+                RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty());
         JsonMemory known = new JsonMemory(memory);
         try {
             last = handler.advance(step, context, known.as(handler.memoryType()).orElseThrow());

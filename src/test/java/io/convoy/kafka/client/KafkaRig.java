@@ -270,6 +270,11 @@ public final class KafkaRig implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** From now on the run is being rolled back. */
+    public void turnBack() {
+        driver.turnBack();
+    }
+
     /** Until it is done; fails at any other end. */
     public <S extends Step> List<String> complete(StepHandler<S, ?> handler, S step) {
         return driver.complete(handler, step);

@@ -55,6 +55,14 @@ class MissingBrokersTest {
         assertThat(seen.absent()).containsExactly(new BrokerId(1));
     }
 
+    @Test
+    void nobodyWaitsForABrokerThatWasStoppedOnPurpose() {
+        Missing seen = look(0, 1).givingUp(List.of(1, 2));
+
+        assertThat(seen.lost()).containsExactly(new BrokerId(2));
+        assertThat(seen.awaited()).containsExactly(new BrokerId(3));
+    }
+
     private Missing look(int minute, int... alive) {
         List<LiveBroker> brokers = IntStream.of(alive)
                 .mapToObj(id -> new LiveBroker(new BrokerId(id), "127.0.0." + id, 9092, Optional.empty()))

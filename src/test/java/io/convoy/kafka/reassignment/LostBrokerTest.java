@@ -100,6 +100,48 @@ class LostBrokerTest {
                 .containsExactlyInAnyOrder(new BrokerId(1), new BrokerId(2));
     }
 
+    @Test
+    void aPartitionThatIsFirstSeenWithALostReplicaKeepsItsReplicationFactor() {
+        PartitionState left = with(ORDERS, Replicas.atRest(ids(1, 2, 3), Optional.of(new BrokerId(2)), set(2, 3)));
+
+        ReassignmentPlan plan = plan(request(List.of(left), SOURCES.subList(1, 3), DESTINATIONS, set(1), false));
+
+        assertThat(plan.settled().to().of(ORDERS.id()).orElseThrow()).hasSize(3);
+    }
+
+    @Test
+    void theWayBackEndsACopyToALostBroker() {
+        PartitionState stuck = with(
+                ORDERS, new Replicas(ids(14, 1, 2, 3), Optional.of(new BrokerId(1)), set(1, 2, 3), set(14), Set.of()));
+
+        ReassignmentPlan plan = plan(request(List.of(stuck), DESTINATIONS.subList(0, 3), SOURCES, set(14), true));
+
+        assertThat(ModelMove.first(plan)).singleElement().isInstanceOf(ReassignmentOperation.Finish.class);
+    }
+
+    @Test
+    void aCopyToSeveralBrokersIsAskedForAnewWhenOneOfThemIsLost() {
+        PartitionState stuck = with(
+                ORDERS,
+                new Replicas(ids(11, 14, 1, 2, 3), Optional.of(new BrokerId(1)), set(1, 2, 3), set(11, 14), Set.of()));
+
+        ReassignmentPlan plan = plan(request(List.of(stuck), SOURCES, DESTINATIONS.subList(0, 3), set(14), false));
+
+        assertThat(ModelMove.first(plan)).singleElement().isInstanceOf(ReassignmentOperation.Add.class);
+    }
+
+    @Test
+    void aTopicThatWasCreatedOnBothSidesLeavesTheNewBrokersOnTheWayBack() {
+        SourceAndDestination sides = new SourceAndDestination(SOURCES, DESTINATIONS);
+        List<PartitionState> mixed = List.of(healthy("orders", 0, "1GiB", 1, 12, 13));
+        AssignmentDecision there = plan(first(mixed, sides)).settled();
+
+        ReassignmentPlan back =
+                plan(new ReassignmentRequest(mixed, sides, there, ReassignmentOptions.usual(Crossing.ONCE)).undo());
+
+        assertThat(back.settled().to().of(ORDERS.id()).orElseThrow()).hasSameElementsAs(ids(1, 2, 3));
+    }
+
     private static ReassignmentRequest request(
             List<PartitionState> partitions,
             List<Broker> sources,

@@ -1,0 +1,48 @@
+package io.convoy.kafka.brokers;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioners;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How brokers that have been emptied stay empty. One that is up may get a partition and its records a moment after the last look, so it
+ * stops and is looked at again before its disk goes. KRaft gives replicas even to one that has stopped, until it is unregistered.
+ */
+record EmptyBrokers(Provisioners provisioners) {
+
+    private static final Duration SOON = Duration.ofMillis(500);
+
+    /** Has those stop that the cluster takes for alive; empty where there is none. */
+    Optional<Outcome> stop(List<NodeOrder> up) {
+        List<String> told = new ArrayList<>();
+        for (NodeOrder broker : up) {
+            ProvisionState state = provisioners.chosen().stop(broker);
+            if (state instanceof ProvisionState.Failed failed) {
+                return Optional.of(Outcome.retry(broker.node() + ": " + failed.reason()));
+            }
+            told.add(broker.node() + LateVotes.stopping(state).orElse(": the cluster still takes it for alive"));
+        }
+        return told.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outcome.waiting(
+                        "Brokers stop, and keep their disks until this step is done. " + String.join("; ", told),
+                        SOON));
+    }
+
+    /** Those of the leaving that may be unregistered. */
+    static List<BrokerId> stopped(Set<Integer> leaving, LiveBrokers alive, Set<BrokerId> holders) {
+        return leaving.stream()
+                .filter(id -> alive.broker(id).isEmpty())
+                .map(BrokerId::new)
+                .filter(broker -> !holders.contains(broker))
+                .toList();
+    }
+}

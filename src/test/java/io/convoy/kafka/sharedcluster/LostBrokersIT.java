@@ -1,0 +1,214 @@
+package io.convoy.kafka.sharedcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.convoy.base.ByteSize;
+import io.convoy.base.ClusterName;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.kafka.brokers.BrokerMembership;
+import io.convoy.kafka.brokers.JoinBrokersHandler;
+import io.convoy.kafka.brokers.LeaveBrokersHandler;
+import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.partitions.MovePartitionsHandler;
+import io.convoy.kafka.twoclusters.LabSteps;
+import io.convoy.lab.kafkaclients.KafkaWitness;
+import io.convoy.lab.kafkaclients.TopicLoader;
+import io.convoy.lab.kafkaclients.TopicOrder;
+import io.convoy.lab.kafkaclients.WitnessedRecords;
+import io.convoy.lab.nodes.KafkaLayout;
+import io.convoy.lab.nodes.KafkaLayout.Brokers;
+import io.convoy.lab.nodes.LabCluster;
+import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.nodes.TestLab;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep.JoinBrokers;
+import io.convoy.plan.model.KafkaStep.LeaveBrokers;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.Provisioners;
+import io.convoy.provision.Retirement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Three runs on a cluster that knows no {@code cordoned.log.dirs}: one loses a new broker and is rolled back, one loses an old broker and
+ * is rolled back, and one gets new topics at every moment until the old brokers are deleted.
+ */
+@Tag("nightly")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(900)
+class LostBrokersIT {
+
+    private static final KafkaLayout CONTROLLER =
+            layout("dc_old_c", "127.23.5", 1, 1).asControllers();
+    private static final KafkaLayout SOURCE =
+            layout("dc_old", "127.23.6", 3, 11).ledBy(CONTROLLER);
+    private static final KafkaLayout DESTINATION = SOURCE.beside("dc_new", "127.23.7", 3);
+    private static final String ALL = SOURCE.bootstrapServers() + "," + DESTINATION.bootstrapServers();
+    private static final List<Integer> OLD = List.of(11, 12, 13);
+    private static final List<Integer> NEW = List.of(14, 15, 16);
+
+    /** No copy of the load ends while the test runs. */
+    private static final MovePartitions CRAWL = new MovePartitions(OLD, NEW, false, 3, Optional.of(1024L));
+
+    private static KafkaWitness witness;
+    private static LabCluster source;
+    private static LabSteps steps;
+
+    private final KafkaRig rig = rig();
+    private final MovePartitionsHandler mover = rig.mover(Duration.ofSeconds(5));
+    private final LateTopics topics = new LateTopics(ALL);
+
+    private static KafkaLayout layout(String datacenter, String block, int count, int firstId) {
+        return new KafkaLayout(
+                new ClusterName("losses"),
+                new Brokers(datacenter, block, count, firstId, "3.9.2", count),
+                List.of(),
+                Map.of());
+    }
+
+    private static KafkaRig rig() {
+        return new KafkaRig(SOURCE, DESTINATION).withControllers(CONTROLLER, SOURCE.beside("dc_new_c", "127.23.8", 1));
+    }
+
+    @BeforeAll
+    static void startTheSourceAndItsClients() {
+        TestLab.rest();
+        nodes().forEach(LabNode::retire);
+        source = TestLab.lab()
+                .kafka(
+                        SOURCE.cluster(),
+                        Stream.concat(CONTROLLER.orders().stream(), SOURCE.orders().stream())
+                                .toList());
+        source.start();
+        TopicLoader.load(SOURCE.bootstrapServers(), new TopicOrder("load", 1, 2, ByteSize.parse("24MiB")));
+        KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
+        witness = KafkaWitness.start(SOURCE.bootstrapServers(), 20);
+        try (KafkaRig planner = rig()) {
+            steps = new LabSteps(SharedClusterPlan.of("lab", planner.move()), planner.cluster());
+        }
+    }
+
+    @BeforeEach
+    void startTheNewBrokers() {
+        steps.provide("provision-dc_new");
+        rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
+    }
+
+    @AfterEach
+    void endTheRun() {
+        topics.close();
+        rig.close();
+    }
+
+    @AfterAll
+    static void endEverything() {
+        witness.close();
+        nodes().forEach(LabNode::retire);
+    }
+
+    private static Stream<LabNode> nodes() {
+        return TestLab.lab().directory().nodes().stream()
+                .filter(node ->
+                        node.description().cluster().equals(SOURCE.cluster().value()));
+    }
+
+    @Test
+    @Order(1)
+    void aNewBrokerIsLostWhileItCopiesAndEverythingReturns() {
+        Map<PartitionId, List<BrokerId>> before = rig.replicas();
+        topics.create("on-both-sides", 11, 14, 15);
+        rig.until(mover, CRAWL, outcome -> loadIsCopiedTo(16));
+        nodes().filter(node -> node.name().equals("dc-new-3")).forEach(LabNode::kill);
+
+        assertThat(rig.goOn(mover, CRAWL, Outcome.Blocked.class::isInstance).toString())
+                .contains("too few");
+        rollBack();
+        rig.complete(retirement(TestLab.provisioner()), steps.undo("provision-dc_new", RetireNodes.class));
+        topics.create("after-the-rollback");
+
+        assertThat(rig.replicas()).containsAllEntriesOf(before);
+        assertThat(rig.brokersWithReplicas()).isEqualTo(OLD);
+    }
+
+    @Test
+    @Order(2)
+    void anOldBrokerIsLostHalfWayAndEverythingReturnsToThoseThatLive() {
+        rig.until(mover, steps.apply("move-partitions", MovePartitions.class), outcome -> somePartitionHasArrived());
+        source.node("dc-old-3").kill();
+
+        assertThat(rollBack()).contains("Brokers [13] are down, and the move ended without them");
+        assertThat(rig.brokersWithReplicas()).containsExactly(11, 12);
+    }
+
+    @Test
+    @Order(3)
+    void topicsOfEveryMomentArriveWithAllTheirReplicasAndRecords() {
+        MovePartitions move = steps.apply("move-partitions", MovePartitions.class);
+        RetireNodes retire = steps.apply("retire-dc_old", RetireNodes.class);
+        topics.create("with-a-lost-replica", 11, 12, 13);
+        rig.until(mover, move, outcome -> somePartitionHasArrived());
+        topics.create("in-the-move");
+        rig.complete(mover, move);
+        witness.cutOver(DESTINATION.bootstrapServers());
+        topics.create("in-the-cutover");
+
+        rig.until(retirement(topics), retire, outcome -> outcome.toString()
+                .matches("Blocked.*only-on-dc-old-1.*Start their brokers.*"));
+        topics.create("on-stopped-brokers", 14, 11, 12);
+        source.start(source.node("dc-old-1"));
+        source.start(source.node("dc-old-2"));
+        rig.complete(retirement(topics), retire);
+        rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
+
+        assertThat(rig.brokersWithReplicas()).isEqualTo(NEW);
+        assertThat(topics.factors()).containsKeys("only-on-dc-old-2", "after-dc-old-1", "after-dc-old-3");
+        for (Map.Entry<String, Integer> topic : topics.factors().entrySet()) {
+            assertThat(rig.replicas().get(new PartitionId(topic.getKey(), 0)))
+                    .as(topic.getKey())
+                    .hasSize(topic.getValue());
+            await(topic.getKey()).atMost(Duration.ofMinutes(1)).until(() -> topics.records(topic.getKey()) == 1);
+        }
+        WitnessedRecords.areFlawless(witness);
+    }
+
+    private List<String> rollBack() {
+        rig.turnBack();
+        return rig.complete(mover, steps.undo("move-partitions", MovePartitions.class));
+    }
+
+    private boolean loadIsCopiedTo(int broker) {
+        return rig.replicas()
+                .getOrDefault(new PartitionId("load-1", 0), List.of())
+                .contains(new BrokerId(broker));
+    }
+
+    private boolean somePartitionHasArrived() {
+        return rig.replicas().values().stream()
+                .anyMatch(brokers -> brokers.stream().map(BrokerId::value).allMatch(NEW::contains));
+    }
+
+    private StatelessHandler<RetireNodes> retirement(Provisioner provisioner) {
+        return Retirement.of(
+                provisioner,
+                new BrokerMembership(rig.links(), rig.mover(), new Provisioners(() -> provisioner)),
+                run -> List.of());
+    }
+}
