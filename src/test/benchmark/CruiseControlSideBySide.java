@@ -13,21 +13,17 @@ import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BenchmarkCluster;
 import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.Proposal;
-import io.convoy.kafka.placement.AssignmentDecision;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.reassignment.Planning;
-import io.convoy.kafka.reassignment.ReassignmentRequest;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
@@ -44,48 +40,33 @@ class CruiseControlSideBySide {
         int partitions = Integer.parseInt(arguments[0]);
         int brokers = Integer.parseInt(arguments[1]);
         BenchmarkCluster cluster = BenchmarkCluster.replaced(partitions, brokers, brokers);
-        Ingest ingest = ingest(cluster);
+        compare(cluster);
+        compare(cluster.withUnequalDisks());
+        compare(BenchmarkCluster.toUnequalRacks(partitions, brokers));
+    }
+
+    private static void compare(BenchmarkCluster cluster) throws Exception {
+        Traffic traffic = cluster.traffic();
         System.out.println(cluster.name());
 
         long began = processorMillis();
-        ReassignmentRequest blind = cluster.request(AssignmentDecision.NOTHING);
-        Assignment ours = Planning.plan(new ReassignmentRequest(
-                        blind.partitions(), blind.sides(), blind.settled(), blind.options(), ingest))
-                .settled()
-                .to();
-        print("Convoy", cluster, ours, ingest, processorMillis() - began);
+        Assignment ours = Planning.plan(cluster.request(traffic)).settled().to();
+        print("Convoy", cluster, ours, traffic, processorMillis() - began);
 
-        ClusterModel model = model(cluster, ingest);
+        ClusterModel model = model(cluster, traffic);
         began = processorMillis();
         optimize(model);
-        print("Cruise Control", cluster, assignment(model), ingest, processorMillis() - began);
+        print("Cruise Control", cluster, assignment(model), traffic, processorMillis() - began);
     }
 
-    private static Ingest ingest(BenchmarkCluster cluster) {
-        Random random = new Random(3);
-        Map<PartitionId, Long> rates = new HashMap<>();
-        cluster.partitions().forEach(state -> rates.put(state.id(), (long) Math.exp(random.nextGaussian() + 10)));
-        return new Ingest(rates);
-    }
-
-    private static ClusterModel model(BenchmarkCluster cluster, Ingest ingest) {
+    private static ClusterModel model(BenchmarkCluster cluster, Traffic traffic) {
         ClusterModel model = new ClusterModel(new ModelGeneration(0, 0L), 1.0);
-        double disk = 0;
-        double in = 0;
-        for (PartitionState state : cluster.partitions()) {
-            disk += 3 * state.size().bytes() / MEBIBYTE;
-            in += 3 * ingest.bytesPerSecond().get(state.id()) / 1024.0;
-        }
-        int brokers = cluster.sides().destinations().size();
-        Map<Resource, Double> capacity = Map.of(
-                Resource.CPU,
-                100.0,
-                Resource.DISK,
-                2 * disk / brokers,
-                Resource.NW_IN,
-                3 * in / brokers,
-                Resource.NW_OUT,
-                6 * in / brokers);
+        double disk = cluster.partitions().stream()
+                .mapToDouble(state -> 3 * state.size().bytes() / MEBIBYTE)
+                .sum();
+        double in = traffic.written().values().stream()
+                .mapToDouble(rate -> 3 * rate / 1024.0)
+                .sum();
         Map<BrokerId, Broker> all = cluster.sides().all();
         all.values().stream().map(CruiseControlSideBySide::rack).distinct().forEach(model::createRack);
         all.values()
@@ -93,7 +74,7 @@ class CruiseControlSideBySide {
                         rack(broker),
                         "host" + broker.id(),
                         broker.id().value(),
-                        new BrokerCapacityInfo(capacity),
+                        capacity(broker, disk, in),
                         false));
         for (PartitionState state : cluster.partitions()) {
             TopicPartition partition =
@@ -105,12 +86,12 @@ class CruiseControlSideBySide {
             }
             for (int index = 0; index < replicas.size(); index++) {
                 Broker broker = all.get(replicas.get(index));
-                double written = ingest.bytesPerSecond().get(state.id()) / 1024.0;
+                double written = traffic.written().get(state.id()) / 1024.0;
                 AggregatedMetricValues load = new AggregatedMetricValues();
                 set(load, Resource.CPU, 0.0001);
                 set(load, Resource.DISK, state.size().bytes() / MEBIBYTE);
                 set(load, Resource.NW_IN, written);
-                set(load, Resource.NW_OUT, index == 0 ? 2 * written : 0);
+                set(load, Resource.NW_OUT, index == 0 ? traffic.bytesOut(state.id(), 3) / 1024.0 : 0);
                 model.setReplicaLoad(rack(broker), broker.id().value(), partition, load, List.of(1L));
             }
         }
@@ -119,6 +100,13 @@ class CruiseControlSideBySide {
                 .forEach(broker -> model.setBrokerState(
                         broker.id().value(), com.linkedin.kafka.cruisecontrol.model.Broker.State.DEAD));
         return model;
+    }
+
+    /** Where nothing is said, enough for the only broker of a rack: two thirds of everything. */
+    private static BrokerCapacityInfo capacity(Broker broker, double disk, double in) {
+        double size = broker.capacity().map(bytes -> bytes.bytes() / MEBIBYTE).orElse(disk * 2 / 3);
+        return new BrokerCapacityInfo(
+                Map.of(Resource.CPU, 100.0, Resource.DISK, size, Resource.NW_IN, in, Resource.NW_OUT, 4 * in));
     }
 
     private static void set(AggregatedMetricValues load, Resource resource, double value) {
@@ -162,33 +150,22 @@ class CruiseControlSideBySide {
         return new Assignment(replicas);
     }
 
-    private static void print(String who, BenchmarkCluster cluster, Assignment assignment, Ingest ingest, long millis) {
+    private static void print(String who, BenchmarkCluster cluster, Assignment assignment, Traffic traffic, long millis) {
         Proposal proposal = new Proposal(cluster, assignment);
         System.out.printf(
                 "  %-14s copied ÷ least %.3f; distinct racks %.1f %%; off the mean: bytes %.2f %%, replicas %.2f %%,"
-                        + " leaders %.2f %%, written %.2f %%, written to leaders %.2f %%; %d ms%n",
+                        + " leaders %.2f %%, written %.2f %%, leaders in %.2f %%, out %.2f %%; fullest disk %.1f %%; %d ms%n",
                 who,
                 (double) proposal.copied() / proposal.least(),
                 proposal.percentInDistinctRacks(),
                 proposal.bytesOff(),
                 proposal.replicasOff(),
                 proposal.leadersOff(),
-                writtenOff(assignment, ingest, 3),
-                writtenOff(assignment, ingest, 1),
+                proposal.farthestFromMean((state, place) -> traffic.bytesIn(state.id())),
+                proposal.farthestFromMean((state, place) -> place == 0 ? traffic.bytesIn(state.id()) : 0),
+                proposal.farthestFromMean((state, place) -> place == 0 ? traffic.bytesOut(state.id(), 3) : 0),
+                proposal.fullestDisk(),
                 millis);
-    }
-
-    private static double writtenOff(Assignment assignment, Ingest ingest, int replicas) {
-        Map<BrokerId, Double> written = new HashMap<>();
-        assignment.replicas().forEach((id, brokers) -> brokers.subList(0, replicas)
-                .forEach(broker ->
-                        written.merge(broker, (double) ingest.bytesPerSecond().get(id), Double::sum)));
-        double mean =
-                written.values().stream().mapToDouble(rate -> rate).average().orElseThrow();
-        return written.values().stream()
-                .mapToDouble(rate -> 100 * Math.abs(rate - mean) / mean)
-                .max()
-                .orElseThrow();
     }
 
     private static long processorMillis() {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -44,6 +45,19 @@ public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.K
                     .ifPresent(worst::add);
         }
         return worst;
+    }
+
+    /** The one from before the run had changed much. */
+    @Transactional
+    public Optional<Sample> first(RunId run) {
+        return find("run = ?1 order by at", run.value()).firstResultOptional().map(LatencyRow::sample);
+    }
+
+    @Transactional
+    public Optional<Sample> latest(RunId run) {
+        return find("run = ?1 order by at desc", run.value())
+                .firstResultOptional()
+                .map(LatencyRow::sample);
     }
 
     /** Runs that go on and have no sample of this minute, whichever Convoy takes them. */

@@ -4,10 +4,10 @@ import io.convoy.base.DurationWords;
 import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.Traffic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -83,8 +83,8 @@ public final class LiveCluster {
     }
 
     /** How fast clients write to it. */
-    public Ingest ingest(KafkaView view, Instant now) {
-        return new IngestLook(admin, this::answer).ingest(view, now);
+    public Traffic traffic(KafkaView view, Instant now) {
+        return new TrafficLook(admin, this::answer).traffic(view, now);
     }
 
     /** Asks for these replicas; the controller goes on by itself. */

@@ -6,6 +6,7 @@ import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.KafkaView;
 import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Convoy's own producers, one for each cluster that moves and names a topic for it; begun when first asked. */
 @Singleton
+@Typed(Canaries.class)
 public final class Canaries implements ProducerLatency {
 
     private final KafkaConnections links;

@@ -1,6 +1,5 @@
 package io.convoy.kafka.partitions;
 
-import java.util.Collection;
 import io.convoy.base.RunId;
 import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.model.BrokerId;
@@ -9,6 +8,7 @@ import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

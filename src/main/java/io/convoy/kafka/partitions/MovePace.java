@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>Begins with the plan's number.
- *   <li>Halves it, to one at least, when a producer had to wait for longer than half a second, or when replicas lag that nobody
- *       moves. What is felt in the ten seconds after that has the same cause.
+ *   <li>Halves it, to one at least, when a producer had to wait for longer than half a second, or when the cluster is
+ *       strained. What is felt in the ten seconds after that has the same cause.
  *   <li>After a calm minute allows one more: up to the plan's number, or four times as many where producers tell how they are.
  * </ol>
  *
@@ -36,14 +36,14 @@ public record MovePace(int copies, Instant changed, int fewest, Optional<Duratio
      * After another look.
      *
      * @param stall that producers have felt since the last one
-     * @param othersLag whether replicas lag that nobody moves
+     * @param isStrained whether replicas lag that nobody moves, or the brokers tell of slow requests
      */
-    MovePace felt(Optional<Duration> stall, boolean othersLag, int planned, Instant now) {
+    MovePace felt(Optional<Duration> stall, boolean isStrained, int planned, Instant now) {
         Optional<Duration> most = stall.flatMap(waited ->
                         longest.filter(before -> before.compareTo(waited) > 0).or(() -> stall))
                 .or(() -> longest);
         Duration calm = Duration.between(changed, now);
-        if (othersLag || stall.filter(waited -> waited.compareTo(BEARABLE) > 0).isPresent()) {
+        if (isStrained || stall.filter(waited -> waited.compareTo(BEARABLE) > 0).isPresent()) {
             int fewer = calm.compareTo(SAME_CAUSE) < 0 ? copies : Math.max(1, copies / 2);
             Instant since = fewer < copies || calm.compareTo(SAME_CAUSE) >= 0 ? now : changed;
             return new MovePace(fewer, since, Math.min(fewest, fewer), most);

@@ -10,10 +10,10 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.BrokersSeen;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.partitions.MissingBrokers.Missing;
 import io.convoy.kafka.partitions.ProducerLatency.Felt;
 import io.convoy.kafka.placement.AssignmentDecision;
@@ -104,7 +104,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         long began = System.nanoTime();
         KafkaView view = live.look();
         NewPartitions fresh = new NewPartitions(step, live, view);
-        List<Integer> admitted = Stream.concat(retiring.stream(), step.destination().stream()).toList();
+        List<Integer> admitted =
+                Stream.concat(retiring.stream(), step.destination().stream()).toList();
         admissions.admit(context.run(), fresh.alive(admitted), fresh::admit);
         Missing away = missing.look(context.run(), step, view, context.now()).givingUp(retiring);
         Outcome outcome = away.told(told(step, context, memory, view, round -> look(round, away, began)));
@@ -148,7 +149,11 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         Felt felt = producers.felt(context.cluster(), view);
         MovePace pace = known.pace()
                 .orElseGet(() -> MovePace.first(step.batch(), context.now()))
-                .felt(felt.longestStall(), view.hasLaggingReplicas(), step.batch(), context.now());
+                .felt(
+                        felt.longestStall(),
+                        view.hasLaggingReplicas() || producers.hasRisen(context),
+                        step.batch(),
+                        context.now());
         memory.keep(known.with(pace));
         Outcome outcome =
                 look.apply(new ReassignmentRound(step, context, links.to(context.cluster()), view, throttling, memory));
@@ -223,7 +228,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
                 sides,
                 settled,
                 new ReassignmentOptions(crossing, context.cluster().target().flatMap(target -> target.canaryTopic())),
-                settled.equals(AssignmentDecision.NOTHING) ? round.live().ingest(view, context.now()) : Ingest.UNKNOWN);
+                settled.equals(AssignmentDecision.NOTHING)
+                        ? round.live().traffic(view, context.now())
+                        : Traffic.UNKNOWN);
     }
 
     private static SourceAndDestination sides(

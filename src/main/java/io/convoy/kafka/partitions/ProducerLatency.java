@@ -1,5 +1,6 @@
 package io.convoy.kafka.partitions;
 
+import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.KafkaView;
 import java.time.Duration;
@@ -10,6 +11,11 @@ public interface ProducerLatency {
 
     /** Since this was last asked. */
     Felt felt(Cluster cluster, KafkaView view);
+
+    /** Whether the brokers themselves say that producers wait much longer than when the run began. */
+    default boolean hasRisen(StepContext context) {
+        return false;
+    }
 
     /** Nobody asks any more; who produced only to tell ends. */
     void rest(Cluster cluster);

@@ -2,7 +2,6 @@ package io.convoy.kafka.placement;
 
 import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import java.util.HashSet;
 import java.util.List;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *   <li>Each partition takes the one of its brokers that leads the fewest so far, of all topics and then of its own.
  *   <li>While a broker leads two more than another that it can reach by handing partitions on, from broker to broker, they are
  *       handed on. When no such chain is left, no other choice is more even.
- *   <li>{@link LeaderTraffic} evens out what clients write to them.
+ *   <li>{@link LeaderTraffic} evens out their bytes in and out.
  * </ol>
  */
 final class LeaderChoice {
@@ -45,7 +45,7 @@ final class LeaderChoice {
     }
 
     /** The number of each partition's leader, or a negative one where it is not in the destination. */
-    static int[] of(Placement placement, double[] written) {
+    static int[] of(Placement placement, double[] written, double[] sent) {
         LeaderChoice choice = new LeaderChoice(placement);
         choice.takeFewest();
         choice.handOn();
@@ -53,6 +53,7 @@ final class LeaderChoice {
                         choice.candidates,
                         choice.leaders,
                         written,
+                        sent,
                         placement.roster().size())
                 .level();
         return choice.leaders;

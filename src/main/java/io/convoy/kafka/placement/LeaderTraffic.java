@@ -3,62 +3,66 @@ package io.convoy.kafka.placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Has brokers lead partitions that together are written to as much, for a leader also sends what it gets. Two brokers exchange the
- * lead of two partitions that both hold, so that each leads as many as before.
+ * Has all brokers get and send as many bytes as leaders. Two brokers exchange the lead of two partitions that both hold, so that each
+ * leads as many as before; always the exchange that takes most off the squares of their distances from the average.
  */
 final class LeaderTraffic {
 
-    private static final double ALIKE = 0.02;
-    private static final int STEPS_PER_BROKER = 40;
-    private static final int MOST_TRIED = 8;
+    private static final int ROUNDS = 40;
+    private static final int MOST_TRIED = 16;
 
     private final int[][] candidates;
     private final int[] leaders;
-    private final double[] written;
-    private final double[] led;
+    private final TrafficLoad in;
+    private final TrafficLoad out;
+
     /** Of which partitions each broker holds a replica that may lead. */
     private final List<List<Integer>> held;
 
-    /** @param leaders is changed */
-    LeaderTraffic(int[][] candidates, int[] leaders, double[] written, int brokers) {
+    /**
+     * @param leaders is changed
+     * @param written bytes a second, by the number of the partition
+     * @param sent by its leader, likewise
+     */
+    LeaderTraffic(int[][] candidates, int[] leaders, double[] written, double[] sent, int brokers) {
         this.candidates = candidates;
         this.leaders = leaders;
-        this.written = written;
-        this.led = new double[brokers];
+        IntFunction<int[]> leader = partition -> leaders[partition] < 0 ? new int[0] : new int[] {leaders[partition]};
+        this.in = new TrafficLoad(written, leader, brokers);
+        this.out = new TrafficLoad(sent, leader, brokers);
         this.held = lists(brokers);
         for (int partition = 0; partition < leaders.length; partition++) {
             for (int candidate : candidates[partition]) {
                 held.get(candidate).add(partition);
             }
-            if (leaders[partition] >= 0) {
-                led[leaders[partition]] += written[partition];
+        }
+        held.forEach(partitions -> partitions.sort(Comparator.comparingDouble(partition -> written[partition])));
+    }
+
+    void level() {
+        boolean better = true;
+        for (int round = 0; round < ROUNDS && better; round++) {
+            better = false;
+            for (int broker = 0; broker < held.size(); broker++) {
+                better |= !(in.isEven(broker) && out.isEven(broker)) && improve(broker);
             }
         }
     }
 
-    void level() {
-        for (int step = 0; step < STEPS_PER_BROKER * led.length && step(); step++) {
-            // Each step brings the broker with most nearer to another one.
-        }
-    }
-
-    private boolean step() {
-        int most = IntStream.range(0, led.length)
-                .reduce((one, other) -> led[one] >= led[other] ? one : other)
-                .orElse(0);
-        List<List<Integer>> shared = sharedWith(most);
-        double best = ALIKE * led[most] / 4;
+    private boolean improve(int broker) {
+        List<List<Integer>> shared = sharedWith(broker);
+        double best = TrafficLoad.WORTH_IT;
         int given = -1;
         int taken = -1;
-        for (int partition : held.get(most)) {
-            for (int other : leaders[partition] == most ? candidates[partition] : new int[0]) {
+        for (int partition : held.get(broker)) {
+            for (int other : leaders[partition] == broker ? candidates[partition] : new int[0]) {
                 for (int back : shared.get(other)) {
-                    double more = written[partition] - written[back];
-                    double gain = Math.min(more, led[most] - led[other] - more);
+                    double gain = in.gain(broker, other, partition, back) + out.gain(broker, other, partition, back);
                     if (gain > best) {
                         best = gain;
                         given = partition;
@@ -73,20 +77,23 @@ final class LeaderTraffic {
         return given >= 0;
     }
 
-    /** Some of what each other broker leads and this one could: those that least is written to, which are worth most. */
+    /** Some of what each other broker leads and this one could, from the quietest to the busiest. */
     private List<List<Integer>> sharedWith(int broker) {
-        List<List<Integer>> shared = lists(led.length);
+        List<List<Integer>> shared = lists(held.size());
         for (int partition : held.get(broker)) {
             if (leaders[partition] != broker) {
                 shared.get(leaders[partition]).add(partition);
             }
         }
-        return shared.stream()
-                .map(partitions -> partitions.stream()
-                        .sorted(Comparator.comparingDouble(partition -> written[partition]))
-                        .limit(MOST_TRIED)
-                        .toList())
-                .toList();
+        return shared.stream().map(LeaderTraffic::sample).toList();
+    }
+
+    private static List<Integer> sample(List<Integer> all) {
+        return all.size() <= MOST_TRIED
+                ? all
+                : IntStream.range(0, MOST_TRIED)
+                        .mapToObj(place -> all.get(place * (all.size() - 1) / (MOST_TRIED - 1)))
+                        .toList();
     }
 
     private static List<List<Integer>> lists(int count) {
@@ -98,10 +105,9 @@ final class LeaderTraffic {
     private void exchange(int given, int taken) {
         int from = leaders[given];
         int to = leaders[taken];
-        double more = written[given] - written[taken];
+        in.exchange(from, to, given, taken);
+        out.exchange(from, to, given, taken);
         leaders[given] = to;
         leaders[taken] = from;
-        led[from] -= more;
-        led[to] += more;
     }
 }

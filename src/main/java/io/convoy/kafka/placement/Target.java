@@ -3,8 +3,8 @@ package io.convoy.kafka.placement;
 import io.convoy.base.ByteSize;
 import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.Traffic;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +24,9 @@ public record Target(Assignment assignment, Balance balance) {
     /**
      * Where each replica is to be.
      *
-     * @param ingest what clients write, as far as it is known
+     * @param traffic what clients write and read, as far as it is known
      */
-    public static Target choose(List<PartitionDemand> partitions, SourceAndDestination sides, Ingest ingest) {
+    public static Target choose(List<PartitionDemand> partitions, SourceAndDestination sides, Traffic traffic) {
         Roster roster = new Roster(sides.destinations());
         Placement placement = new Placement(roster, largestFirst(partitions));
         Shares shares = new Shares(roster, partitions);
@@ -34,11 +34,13 @@ public record Target(Assignment assignment, Balance balance) {
         new FirstPlacement(placement, fitness, new RackPairing(sides, roster)).fill();
         new LoadBalancing(placement, fitness).run();
         double[] written = placement.partitions().stream()
-                .mapToDouble(wanted ->
-                        ingest.bytesPerSecond().getOrDefault(wanted.state().id(), 0L))
+                .mapToDouble(wanted -> traffic.bytesIn(wanted.state().id()))
                 .toArray();
-        new TrafficBalancing(placement, shares, written).run();
-        int[] leaders = LeaderChoice.of(placement, written);
+        double[] sent = placement.partitions().stream()
+                .mapToDouble(wanted -> traffic.bytesOut(wanted.state().id(), wanted.replicationFactor()))
+                .toArray();
+        new TrafficBalancing(placement, shares, written, sent).run();
+        int[] leaders = LeaderChoice.of(placement, written, sent);
         return new Target(assignment(placement, leaders), BalanceReport.of(placement, shares, leaders));
     }
 

@@ -4,19 +4,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
- * Spreads what clients write over the brokers of each rack, so that partitions that many write to do not share one. Runs when bytes
+ * Spreads what clients write and read over the brokers of each rack, so that busy partitions do not share one. Runs when bytes
  * and counts are even, and leaves them so: it only exchanges replicas of nearly the same size.
  *
  * <ol>
- *   <li>Takes the brokers of a rack that get most and least.
- *   <li>Makes the exchange that brings both nearest to each other; ends when there is none, or when they are alike.
+ *   <li>Takes the brokers of a rack that get most and least; in turn, those that would send most and least if they led all.
+ *   <li>Makes the exchange that brings both nearest to each other in both; ends when there is none, or when they are alike.
  * </ol>
  */
 final class TrafficBalancing {
 
-    private static final double ALIKE = 0.02;
     private static final int STEPS_PER_BROKER = 40;
     private static final int MOST_TRIED = 200;
     private static final int NEIGHBOURS = 4;
@@ -25,60 +25,63 @@ final class TrafficBalancing {
 
     private final Placement placement;
     private final Shares shares;
-    private final double[] written;
-    private final double[] received;
+    private final TrafficLoad in;
+    private final TrafficLoad out;
 
-    /** @param written bytes a second, by the number of the partition */
-    TrafficBalancing(Placement placement, Shares shares, double[] written) {
+    /**
+     * @param written bytes a second, by the number of the partition
+     * @param sent by its leader, likewise
+     */
+    TrafficBalancing(Placement placement, Shares shares, double[] written, double[] sent) {
         this.placement = placement;
         this.shares = shares;
-        this.written = written;
-        this.received = new double[placement.roster().size()];
-        for (int partition = 0; partition < written.length; partition++) {
-            for (int broker : placement.holders(partition)) {
-                received[broker] += written[partition];
-            }
-        }
+        this.in =
+                new TrafficLoad(written, placement::holders, placement.roster().size());
+        this.out = new TrafficLoad(sent, placement::holders, placement.roster().size());
     }
 
     void run() {
         for (int rack = 0; rack < placement.roster().racks().size(); rack++) {
             List<Integer> members = placement.roster().members(rack);
             int steps = STEPS_PER_BROKER * members.size();
-            while (steps > 0 && step(members)) {
+            while (steps > 0 && round(members)) {
                 steps--;
             }
         }
     }
 
-    private boolean step(List<Integer> members) {
-        Comparator<Integer> byTraffic = Comparator.comparingDouble(broker -> received[broker]);
+    private boolean round(List<Integer> members) {
+        boolean better = step(members, in);
+        return step(members, out) || better;
+    }
+
+    private boolean step(List<Integer> members, TrafficLoad load) {
+        Comparator<Integer> byTraffic = Comparator.comparingDouble(load::ofBroker);
         int most = members.stream().max(byTraffic).orElseThrow();
         int least = members.stream().min(byTraffic).orElseThrow();
-        double apart = received[most] - received[least];
-        if (apart <= ALIKE * received[most]) {
+        double apart = load.ofBroker(most) - load.ofBroker(least);
+        if (apart <= 2 * TrafficLoad.ALIKE * load.ofBroker(most)) {
             return false;
         }
-        Optional<Exchange> best = best(most, least, apart);
+        Optional<Exchange> best = best(most, least, partition -> load.ofPartition(partition) > apart / 4);
         best.ifPresent(this::make);
         return best.isPresent();
     }
 
     private void make(Exchange exchange) {
-        double more = written[exchange.partition()] - written[exchange.back()];
         exchange.apply(placement);
-        received[exchange.from()] -= more;
-        received[exchange.to()] += more;
+        in.exchange(exchange.from(), exchange.to(), exchange.partition(), exchange.back());
+        out.exchange(exchange.from(), exchange.to(), exchange.partition(), exchange.back());
     }
 
-    private Optional<Exchange> best(int most, int least, double apart) {
+    private Optional<Exchange> best(int most, int least, IntPredicate isHot) {
         Optional<Exchange> best = Optional.empty();
         NavigableSet<Integer> given = placement.movable(most);
         int stride = given.size() / MOST_TRIED + 1;
         int place = 0;
         for (int partition : given) {
-            if (place++ % stride == 0 || written[partition] > apart / 4) {
-                best = better(best, partner(partition, most, least, apart));
+            if (place++ % stride == 0 || isHot.test(partition)) {
+                best = better(best, partner(partition, most, least));
             }
         }
         return best;
@@ -91,7 +94,7 @@ final class TrafficBalancing {
     }
 
     /** Partitions are numbered by size, so that those of nearly the same stand beside each other. */
-    private Optional<Exchange> partner(int partition, int most, int least, double apart) {
+    private Optional<Exchange> partner(int partition, int most, int least) {
         Optional<Exchange> best = Optional.empty();
         if (placement.holds(partition, least)) {
             return best;
@@ -100,18 +103,18 @@ final class TrafficBalancing {
         Integer smaller = others.higher(partition);
         Integer larger = others.lower(partition);
         for (int tried = 0; tried < NEIGHBOURS; tried++) {
-            best = better(best, exchange(partition, Optional.ofNullable(smaller), most, least, apart));
-            best = better(best, exchange(partition, Optional.ofNullable(larger), most, least, apart));
+            best = better(best, exchange(partition, Optional.ofNullable(smaller), most, least));
+            best = better(best, exchange(partition, Optional.ofNullable(larger), most, least));
             smaller = smaller == null ? null : others.higher(smaller);
             larger = larger == null ? null : others.lower(larger);
         }
         return best;
     }
 
-    private Optional<Exchange> exchange(int partition, Optional<Integer> back, int most, int least, double apart) {
+    private Optional<Exchange> exchange(int partition, Optional<Integer> back, int most, int least) {
         return back.filter(other -> !placement.holds(other, most) && isAlike(partition, other, most))
-                .map(other -> new Exchange(most, least, partition, other, gain(partition, other, apart)))
-                .filter(exchange -> exchange.gain() > ALIKE / 4 * apart);
+                .map(other -> new Exchange(most, least, partition, other, gain(most, least, partition, other)))
+                .filter(exchange -> exchange.gain() > TrafficLoad.WORTH_IT);
     }
 
     private boolean isAlike(int partition, int other, int broker) {
@@ -120,7 +123,7 @@ final class TrafficBalancing {
     }
 
     /** By how much both come nearer. */
-    private double gain(int partition, int other, double apart) {
-        return apart - Math.abs(apart - 2 * (written[partition] - written[other]));
+    private double gain(int from, int to, int given, int taken) {
+        return in.gain(from, to, given, taken) + out.gain(from, to, given, taken);
     }
 }

@@ -38,12 +38,13 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
 
     /** Whether the cluster has been asked for what comes next, and goes on by itself. */
     boolean isUnderWay() {
-        return !now.waitsForLostBroker() && next().map(phase -> switch (phase) {
-                    case ADD -> replicas().isMovingTo(added());
-                    case ELECT -> replicas().isBeingReassigned();
-                    case FINISH -> replicas().isMovingTo(target);
-                })
-                .orElse(false);
+        return !now.waitsForLostBroker()
+                && next().map(phase -> switch (phase) {
+                            case ADD -> replicas().isMovingTo(added());
+                            case ELECT -> replicas().isBeingReassigned();
+                            case FINISH -> replicas().isMovingTo(target);
+                        })
+                        .orElse(false);
     }
 
     /** From whom others copy; while nobody leads, who is preferred. */
@@ -114,7 +115,9 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
     }
 
     private boolean needsFinish() {
-        return now.listsLostBroker() || replicas().isBeingReassigned() || !replicas().assigned().equals(target);
+        return now.listsLostBroker()
+                || replicas().isBeingReassigned()
+                || !replicas().assigned().equals(target);
     }
 
     private List<BrokerId> first() {

@@ -43,7 +43,7 @@ public final class ReassignmentPlanner {
     }
 
     private static ReassignmentResult plan(ReassignmentRequest request, List<PartitionDemand> partitions) {
-        Target target = Target.choose(partitions, request.sides(), request.ingest());
+        Target target = Target.choose(partitions, request.sides(), request.traffic());
         List<PartitionTransition> courses = partitions.stream()
                 .map(wanted -> course(wanted, target, request.options()))
                 .toList();

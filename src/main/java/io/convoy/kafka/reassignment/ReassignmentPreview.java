@@ -4,9 +4,9 @@ import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.BrokersSeen;
 import io.convoy.kafka.model.Disk;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
 import io.convoy.plan.model.PlannedBroker;
@@ -26,7 +26,7 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
      * @param source the numbers of the brokers that are to be emptied
      */
     public static ReassignmentPreview of(
-            KafkaView view, List<Integer> source, List<PlannedBroker> destination, Crossing crossing, Ingest ingest) {
+            KafkaView view, List<Integer> source, List<PlannedBroker> destination, Crossing crossing, Traffic traffic) {
         SourceAndDestination sides = new SourceAndDestination(
                 BrokersSeen.of(source, view),
                 destination.stream().map(planned -> broker(planned, view)).toList());
@@ -37,7 +37,7 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
                         sides,
                         AssignmentDecision.NOTHING,
                         ReassignmentOptions.usual(crossing),
-                        ingest)));
+                        traffic)));
     }
 
     /** How much its busiest brokers have to do; empty where it is refused. */

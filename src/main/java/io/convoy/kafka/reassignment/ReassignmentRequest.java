@@ -1,7 +1,7 @@
 package io.convoy.kafka.reassignment;
 
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.PartitionState;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
 import java.util.Comparator;
@@ -12,14 +12,14 @@ import java.util.List;
  *
  * @param partitions all of the cluster, internal topics included
  * @param settled what an earlier plan has decided; {@link AssignmentDecision#NOTHING} for the first
- * @param ingest what clients write to partitions that are not settled, as far as it is known
+ * @param traffic what clients write to partitions that are not settled, as far as it is known
  */
 public record ReassignmentRequest(
         List<PartitionState> partitions,
         SourceAndDestination sides,
         AssignmentDecision settled,
         ReassignmentOptions options,
-        Ingest ingest) {
+        Traffic traffic) {
 
     public ReassignmentRequest {
         partitions = partitions.stream()
@@ -37,7 +37,7 @@ public record ReassignmentRequest(
             SourceAndDestination sides,
             AssignmentDecision settled,
             ReassignmentOptions options) {
-        this(partitions, sides, settled, options, Ingest.UNKNOWN);
+        this(partitions, sides, settled, options, Traffic.UNKNOWN);
     }
 
     /** The same for these partitions, as they are now. */

@@ -127,7 +127,7 @@ final class KafkaFindings {
     /** At this rate it would copy for ever, and hold the cluster in a reassignment all the time. */
     private static List<Finding> ofThrottle(SharedClusterMigration move) {
         List<PartitionId> outrunning =
-                move.throttle().map(rate -> move.ingest().outrunning(rate)).orElse(List.of());
+                move.throttle().map(rate -> move.traffic().outrunning(rate)).orElse(List.of());
         return outrunning.isEmpty()
                 ? List.of()
                 : List.of(new Finding(

@@ -7,10 +7,10 @@ import io.convoy.kafka.client.Quorum;
 import io.convoy.kafka.client.RoundTrip;
 import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.zookeeper.MetadataLook;
 import io.convoy.kafka.zookeeper.MetadataServers;
 import io.convoy.plan.model.PlannedBroker;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param quorum its controllers; empty too where its metadata is in ZooKeeper
  * @param zookeeper where its metadata is and goes; empty where it has controllers of its own, and where nobody could look
  * @param inherited what the file of an old broker's configuration says
- * @param ingest how fast clients write to it, as far as that is known
+ * @param traffic how fast clients write to it, as far as that is known
  * @param registered numbers of all brokers that the cluster has ever registered and not forgotten, as far as they are known
  * @param shutOut why nobody could look at it, where that takes a person to change
  * @param roundTrip between old and new brokers, where it could be measured
@@ -42,7 +42,7 @@ public record SharedClusterMigration(
         Optional<Quorum> quorum,
         Optional<MetadataServers> zookeeper,
         BrokerFile inherited,
-        Ingest ingest,
+        Traffic traffic,
         Set<Integer> registered,
         Optional<String> shutOut,
         Optional<Duration> roundTrip) {
@@ -57,8 +57,8 @@ public record SharedClusterMigration(
             Optional<Quorum> quorum,
             Optional<MetadataServers> zookeeper,
             BrokerFile inherited,
-            Ingest ingest) {
-        this(nodes, observed, quorum, zookeeper, inherited, ingest, Set.of(), Optional.empty(), Optional.empty());
+            Traffic traffic) {
+        this(nodes, observed, quorum, zookeeper, inherited, traffic, Set.of(), Optional.empty(), Optional.empty());
     }
 
     /** A move of which nothing but the inventory is known. */
@@ -69,7 +69,7 @@ public record SharedClusterMigration(
                 Optional.empty(),
                 Optional.empty(),
                 BrokerFile.UNSEEN,
-                Ingest.UNKNOWN,
+                Traffic.UNKNOWN,
                 Set.of(),
                 shutOut,
                 Optional.empty());
@@ -83,14 +83,14 @@ public record SharedClusterMigration(
                 quorum,
                 quorum.isPresent() ? Optional.empty() : MetadataLook.at(nodes.cluster()),
                 BrokerFile.UNSEEN,
-                Ingest.UNKNOWN);
+                Traffic.UNKNOWN);
     }
 
     /** The same with what its steps need too; asks every partition how fast it grows. */
     public SharedClusterMigration surveyed(LiveCluster live, Instant now) {
         BrokerFile file = BrokerFile.ofFirst(
                 live.brokerFiles(sourceIds().stream().map(BrokerId::new).toList()));
-        Ingest measured = observed.map(view -> live.ingest(view, now)).orElse(Ingest.UNKNOWN);
+        Traffic measured = observed.map(view -> live.traffic(view, now)).orElse(Traffic.UNKNOWN);
         return new SharedClusterMigration(
                 nodes,
                 observed,

@@ -69,7 +69,7 @@ public final class SharedClusterPlan {
                         move.sourceIds(),
                         move.destinations(),
                         move.nodes().crossesALink() ? Crossing.ONCE : Crossing.EVERY_REPLICA,
-                        move.ingest()));
+                        move.traffic()));
     }
 
     /** @param copying how long partitions are expected to move */

@@ -69,6 +69,8 @@ class LatenciesTest {
                 .extracting(Sample::at)
                 .hasSize(7)
                 .startsWith(NOON, NOON.plusSeconds(600), NOON.plusSeconds(1_200));
+        assertThat(latencies.first(rig.run).map(Sample::latency)).contains(felt(0, 0));
+        assertThat(latencies.latest(rig.run).map(Sample::latency)).contains(felt(24, 0));
     }
 
     @Test

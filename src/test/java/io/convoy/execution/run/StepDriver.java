@@ -90,8 +90,8 @@ public final class StepDriver {
 
     private <S extends Step, M extends Record> Outcome call(StepHandler<S, M> handler, S step) {
         Instant now = Instant.now();
-        StepContext context = new StepContext(
-                RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty());
+        StepContext context =
+                new StepContext(RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty());
         JsonMemory known = new JsonMemory(memory);
         try {
             last = handler.advance(step, context, known.as(handler.memoryType()).orElseThrow());

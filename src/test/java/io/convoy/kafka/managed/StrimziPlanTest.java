@@ -65,7 +65,7 @@ class StrimziPlanTest {
                         move.quorum(),
                         move.zookeeper(),
                         move.inherited(),
-                        move.ingest()));
+                        move.traffic()));
 
         assertThat(subjects(plan, Severity.WARNING)).endsWith("Cruise Control");
     }

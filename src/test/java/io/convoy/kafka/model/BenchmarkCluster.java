@@ -7,9 +7,11 @@ import io.convoy.kafka.reassignment.Crossing;
 import io.convoy.kafka.reassignment.ReassignmentOptions;
 import io.convoy.kafka.reassignment.ReassignmentRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -27,6 +29,34 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
                 partitions + " partitions, " + sources + " → " + destinations + " brokers",
                 partitions(partitions, sources),
                 new SourceAndDestination(brokers(1, sources), brokers(FIRST_NEW, destinations)));
+    }
+
+    /** To racks of one, three and six brokers. */
+    public static BenchmarkCluster toUnequalRacks(int partitions, int sources) {
+        int[] racks = {0, 1, 1, 1, 2, 2, 2, 2, 2, 2};
+        List<Broker> destinations = IntStream.range(0, racks.length)
+                .mapToObj(
+                        i -> new Broker(new BrokerId(FIRST_NEW + i), Optional.of("rack" + racks[i]), Optional.empty()))
+                .toList();
+        return new BenchmarkCluster(
+                partitions + " partitions, to racks of 1, 3 and 6 brokers",
+                partitions(partitions, sources),
+                new SourceAndDestination(brokers(1, sources), destinations));
+    }
+
+    /** The same where every second new disk is four times as large, and all together get half full. */
+    public BenchmarkCluster withUnequalDisks() {
+        long bytes = RACKS
+                * partitions.stream().mapToLong(state -> state.size().bytes()).sum();
+        long small = 4 * bytes / 5 / sides.destinations().size();
+        List<Broker> destinations = sides.destinations().stream()
+                .map(broker -> new Broker(
+                        broker.id(),
+                        broker.rack(),
+                        Optional.of(new ByteSize(broker.id().value() % 2 == 0 ? small : 4 * small))))
+                .toList();
+        return new BenchmarkCluster(
+                name + " with unequal disks", partitions, new SourceAndDestination(sides.sources(), destinations));
     }
 
     /** As many of its brokers give way to new ones; the others stay. */
@@ -66,6 +96,23 @@ public record BenchmarkCluster(String name, List<PartitionState> partitions, Sou
 
     public ReassignmentRequest request(AssignmentDecision settled) {
         return new ReassignmentRequest(partitions, sides, settled, ReassignmentOptions.usual(Crossing.ONCE));
+    }
+
+    public ReassignmentRequest request(Traffic traffic) {
+        return new ReassignmentRequest(
+                partitions, sides, AssignmentDecision.NOTHING, ReassignmentOptions.usual(Crossing.ONCE), traffic);
+    }
+
+    /** Log-normal write rates; every tenth topic is read by ten groups, the others by one. */
+    public Traffic traffic() {
+        Random random = new Random(3);
+        Map<PartitionId, Long> rates = new HashMap<>();
+        Map<PartitionId, Integer> readers = new HashMap<>();
+        for (PartitionState state : partitions) {
+            rates.put(state.id(), (long) Math.exp(random.nextGaussian() + 10));
+            readers.put(state.id(), state.id().topic().endsWith("7") ? 10 : 1);
+        }
+        return new Traffic(rates, readers);
     }
 
     private static PartitionState arrived(PartitionState state, Assignment target) {

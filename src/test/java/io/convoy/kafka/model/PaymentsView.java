@@ -69,10 +69,10 @@ public final class PaymentsView {
     }
 
     /** The same, while clients write so much. */
-    public static SharedClusterMigration writtenTo(Ingest ingest) {
+    public static SharedClusterMigration writtenTo(Traffic traffic) {
         SharedClusterMigration move = healthy();
         return new SharedClusterMigration(
-                move.nodes(), move.observed(), move.quorum(), move.zookeeper(), move.inherited(), ingest);
+                move.nodes(), move.observed(), move.quorum(), move.zookeeper(), move.inherited(), traffic);
     }
 
     /** The same, with a topic for the canary. */
@@ -84,7 +84,7 @@ public final class PaymentsView {
                 move.quorum(),
                 move.zookeeper(),
                 move.inherited(),
-                move.ingest());
+                move.traffic());
     }
 
     /** The same, whose old brokers' file says this too. */
@@ -98,7 +98,7 @@ public final class PaymentsView {
                 move.quorum(),
                 move.zookeeper(),
                 new BrokerFile(all, Set.of()),
-                move.ingest());
+                move.traffic());
     }
 
     public static SharedClusterMigration inZooKeeper() {
@@ -147,7 +147,7 @@ public final class PaymentsView {
                 new BrokerFile(
                         Map.of("default.replication.factor", "3", "log.dirs", "/data", "min.insync.replicas", "2"),
                         Set.of()),
-                Ingest.UNKNOWN);
+                Traffic.UNKNOWN);
     }
 
     private static KafkaView view() {

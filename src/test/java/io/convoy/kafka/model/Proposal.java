@@ -68,8 +68,18 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
         return farthestFromMean((state, place) -> place == 0 ? 1 : 0);
     }
 
-    /** In percent of the mean, over the destination's brokers. */
-    private double farthestFromMean(ToDoubleBiFunction<PartitionState, Integer> weight) {
+    /** In percent of its size; 0 where sizes are not known. */
+    public double fullestDisk() {
+        Map<BrokerId, Double> loads = loads((state, place) -> state.size().bytes());
+        return cluster.sides().destinations().stream()
+                .mapToDouble(broker -> broker.capacity()
+                        .map(size -> 100 * loads.getOrDefault(broker.id(), 0.0) / size.bytes())
+                        .orElse(0.0))
+                .max()
+                .orElseThrow();
+    }
+
+    private Map<BrokerId, Double> loads(ToDoubleBiFunction<PartitionState, Integer> weight) {
         Map<BrokerId, Double> loads =
                 cluster.sides().destinationIds().stream().collect(Collectors.toMap(broker -> broker, broker -> 0.0));
         for (PartitionState state : cluster.partitions()) {
@@ -78,6 +88,12 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
                 loads.merge(target.get(place), weight.applyAsDouble(state, place), Double::sum);
             }
         }
+        return loads;
+    }
+
+    /** In percent of the mean, over the destination's brokers; a replica is weighed by its partition and its place, 0 for the leader. */
+    public double farthestFromMean(ToDoubleBiFunction<PartitionState, Integer> weight) {
+        Map<BrokerId, Double> loads = loads(weight);
         double mean =
                 loads.values().stream().mapToDouble(load -> load).average().orElseThrow();
         return loads.values().stream()

@@ -4,10 +4,12 @@ import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BenchmarkCluster;
 import io.convoy.kafka.model.KafkaGenerate;
 import io.convoy.kafka.model.Proposal;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.placement.AssignmentDecision;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -30,6 +32,24 @@ final class PlanningSideBySide {
         planners.compare(BenchmarkCluster.replaced(66_667, 150, 150));
         planners.compare(BenchmarkCluster.replaced(20_000, 30, 30));
         planners.compare(BenchmarkCluster.replaced(20_000, 30, 24));
+        planners.compare(BenchmarkCluster.replaced(1200, 12, 12).withUnequalDisks());
+        planners.compare(BenchmarkCluster.toUnequalRacks(1200, 12));
+        withTraffic(BenchmarkCluster.replaced(66_667, 60, 60));
+    }
+
+    private static void withTraffic(BenchmarkCluster cluster) throws Exception {
+        System.out.println(cluster.name());
+        Traffic traffic = cluster.traffic();
+        for (Traffic known : List.of(Traffic.UNKNOWN, traffic)) {
+            ReassignmentRequest request = cluster.request(known);
+            ReassignmentPlan plan = timed(known.written().size() + " rates known", () -> Planning.plan(request));
+            Proposal ours = new Proposal(cluster, plan.settled().to());
+            System.out.printf(
+                    "  farthest from the mean: bytes %.2f %%, leaders' bytes in %.2f %%, out %.2f %%%n",
+                    ours.bytesOff(),
+                    ours.farthestFromMean((state, place) -> place == 0 ? traffic.bytesIn(state.id()) : 0),
+                    ours.farthestFromMean((state, place) -> place == 0 ? traffic.bytesOut(state.id(), 3) : 0));
+        }
     }
 
     private Assignment compare(BenchmarkCluster cluster) throws Exception {
@@ -76,12 +96,13 @@ final class PlanningSideBySide {
 
     private static void printEvenness(String who, Proposal proposal) {
         System.out.printf(
-                "  %-14s in distinct racks %.2f %%; farthest from the mean: bytes %.2f %%, replicas %.2f %%, leaders %.2f %%%n",
+                "  %-14s in distinct racks %.2f %%; farthest from the mean: bytes %.2f %%, replicas %.2f %%, leaders %.2f %%; fullest disk %.1f %%%n",
                 who,
                 proposal.percentInDistinctRacks(),
                 proposal.bytesOff(),
                 proposal.replicasOff(),
-                proposal.leadersOff());
+                proposal.leadersOff(),
+                proposal.fullestDisk());
     }
 
     private static double ratio(long one, long other) {

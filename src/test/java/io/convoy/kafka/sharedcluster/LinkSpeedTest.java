@@ -47,7 +47,7 @@ class LinkSpeedTest {
                 move.quorum(),
                 move.zookeeper(),
                 move.inherited(),
-                move.ingest(),
+                move.traffic(),
                 Set.of(),
                 Optional.empty(),
                 Optional.of(roundTrip));

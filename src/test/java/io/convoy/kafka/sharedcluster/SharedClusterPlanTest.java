@@ -3,11 +3,11 @@ package io.convoy.kafka.sharedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
@@ -106,8 +106,8 @@ class SharedClusterPlanTest {
         PartitionId busy = new PartitionId("payments", 1);
         long rate = PaymentsView.healthy().throttle().orElseThrow();
 
-        assertBlocked(PaymentsView.writtenTo(new Ingest(Map.of(busy, rate))), "never end: payments-1");
-        assertThat(SharedClusterPlan.of("demo-kafka", PaymentsView.writtenTo(new Ingest(Map.of(busy, rate - 1))))
+        assertBlocked(PaymentsView.writtenTo(new Traffic(Map.of(busy, rate))), "never end: payments-1");
+        assertThat(SharedClusterPlan.of("demo-kafka", PaymentsView.writtenTo(new Traffic(Map.of(busy, rate - 1))))
                         .isBlocked())
                 .isFalse();
     }

@@ -12,7 +12,6 @@ import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.EnsembleView;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.MovingNodes;
@@ -20,6 +19,7 @@ import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.kafka.model.ServerState;
 import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.zookeeper.MetadataServers;
 import io.convoy.kafka.zookeeper.Promotion;
 import io.convoy.plan.form.PlanForm;
@@ -126,7 +126,7 @@ class ZooKeeperPlanTest {
                         move.quorum(),
                         move.zookeeper(),
                         new BrokerFile(oldFile, Set.of()),
-                        move.ingest()))
+                        move.traffic()))
                 .get("zookeeper.session.timeout.ms");
     }
 
@@ -221,7 +221,7 @@ class ZooKeeperPlanTest {
                         servers.seen(),
                         promotion)),
                 move.inherited(),
-                move.ingest());
+                move.traffic());
     }
 
     private static ChangePlan planned() {
@@ -252,7 +252,7 @@ class ZooKeeperPlanTest {
                                 "log.dirs", "/data",
                                 "zookeeper.connect", "127.31.9.1:2181/clicks"),
                         Set.of()),
-                Ingest.UNKNOWN);
+                Traffic.UNKNOWN);
     }
 
     private static List<LiveBroker> brokers() {

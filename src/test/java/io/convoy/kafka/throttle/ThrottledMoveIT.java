@@ -9,11 +9,11 @@ import io.convoy.execution.run.StepDriver;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.Replicas;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.TopicLoader;
@@ -122,12 +122,21 @@ class ThrottledMoveIT {
     @Test
     @Order(0)
     void whatClientsWriteIsSeenFromOffsetsAndSizes() {
-        Ingest ingest = live().ingest(rig.look(), Instant.now());
+        Traffic traffic = live().traffic(rig.look(), Instant.now());
 
-        long loaded = ingest.bytesPerSecond().getOrDefault(new PartitionId("load-1", 0), 0L);
+        long loaded = traffic.written().getOrDefault(new PartitionId("load-1", 0), 0L);
         assertThat(loaded).isBetween(30_000L, 54_000L);
-        assertThat(ingest.outrunning(RATE)).isEmpty();
-        assertThat(ingest.outrunning(loaded)).contains(new PartitionId("load-1", 0));
+        assertThat(traffic.outrunning(RATE)).isEmpty();
+        assertThat(traffic.outrunning(loaded)).contains(new PartitionId("load-1", 0));
+    }
+
+    @Test
+    @Order(0)
+    void theGroupsThatReadAPartitionAreCounted() {
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
+                        live().traffic(rig.look(), Instant.now()).readers())
+                .containsEntry(new PartitionId(KafkaWitness.TOPIC, 0), 1)
+                .doesNotContainKey(new PartitionId("load-1", 0)));
     }
 
     @Test

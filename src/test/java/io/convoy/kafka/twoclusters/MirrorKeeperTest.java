@@ -43,7 +43,10 @@ class MirrorKeeperTest {
             assertThat(order.address()).isEqualTo(planned.nodes().get(0).address());
             assertThat(order.placement().datacenter()).isEqualTo(planned.datacenter());
             assertThat(order.version()).isEqualTo(planned.version());
-            assertThat(order.settings()).isEqualTo(NodeOrder.of(cluster.name(), planned, planned.nodes().get(0)).settings());
+            assertThat(order.settings())
+                    .isEqualTo(NodeOrder.of(
+                                    cluster.name(), planned, planned.nodes().get(0))
+                            .settings());
         });
     }
 

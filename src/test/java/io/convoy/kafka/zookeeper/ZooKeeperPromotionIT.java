@@ -16,10 +16,10 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.BrokerFile;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.kafka.twoclusters.LabSteps;
@@ -133,7 +133,7 @@ class ZooKeeperPromotionIT {
                 Optional.empty(),
                 MetadataLook.at(rig.cluster()),
                 BrokerFile.UNSEEN,
-                Ingest.UNKNOWN);
+                Traffic.UNKNOWN);
     }
 
     @Test

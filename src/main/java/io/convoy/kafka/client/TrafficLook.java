@@ -1,10 +1,10 @@
 package io.convoy.kafka.client;
 
 import io.convoy.kafka.client.KafkaLook.Answers;
-import io.convoy.kafka.model.Ingest;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
+import io.convoy.kafka.model.Traffic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,22 +18,22 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Sees how fast clients write: as many records as have come within the last minutes, at the size that the partition's records
+ * Sees who reads, and how fast clients write: as many records as have come within the last minutes, at the size that the partition's records
  * have on average. Where records carry timestamps of their own that lie in the past, it sees less than there is.
  */
-final class IngestLook {
+final class TrafficLook {
 
     private static final Duration WINDOW = Duration.ofMinutes(10);
 
     private final Admin admin;
     private final Answers answers;
 
-    IngestLook(Admin admin, Answers answers) {
+    TrafficLook(Admin admin, Answers answers) {
         this.admin = admin;
         this.answers = answers;
     }
 
-    Ingest ingest(KafkaView view, Instant now) {
+    Traffic traffic(KafkaView view, Instant now) {
         List<PartitionState> led = view.partitions().stream()
                 .filter(partition -> partition.replicas().leader().isPresent())
                 .toList();
@@ -52,13 +52,26 @@ final class IngestLook {
                 rates.put(partition.id(), Math.round(young * recordSize / WINDOW.toSeconds()));
             }
         }
-        return new Ingest(rates);
+        return new Traffic(rates, readers());
+    }
+
+    /** None where groups cannot be described, as while a coordinator is down: that is no reason not to move. */
+    private Map<PartitionId, Integer> readers() {
+        try {
+            return LiveGroups.described(admin, answers).values().stream()
+                    .flatMap(group -> group.members().stream())
+                    .flatMap(member -> member.assignment().topicPartitions().stream())
+                    .collect(Collectors.toMap(
+                            key -> new PartitionId(key.topic(), key.partition()), key -> 1, Integer::sum));
+        } catch (UnreachableKafkaException e) {
+            return Map.of();
+        }
     }
 
     /** Without those that have no such offset: no record is as young as that, or the topic is gone meanwhile. */
     private Map<TopicPartition, Long> offsets(List<PartitionState> partitions, OffsetSpec spec) {
         ListOffsetsResult asked = admin.listOffsets(
-                partitions.stream().map(IngestLook::key).collect(Collectors.toMap(key -> key, ignored -> spec)));
+                partitions.stream().map(TrafficLook::key).collect(Collectors.toMap(key -> key, ignored -> spec)));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (PartitionState partition : partitions) {
             offset(asked, key(partition)).ifPresent(offset -> offsets.put(key(partition), offset));
