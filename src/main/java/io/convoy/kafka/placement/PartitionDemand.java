@@ -2,6 +2,7 @@ package io.convoy.kafka.placement;
 
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PartitionState;
+import io.convoy.kafka.model.Replicas;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +34,8 @@ public record PartitionDemand(
 
     private static PartitionDemand of(
             PartitionState state, AssignmentDecision settled, SourceAndDestination sides, Set<BrokerId> destinations) {
-        Optional<List<BrokerId>> before = settled.to().of(state.id());
+        Optional<List<BrokerId>> before =
+                settled.to().of(state.id()).filter(target -> !isPlacedAnew(state.listed(), target, destinations));
         return before.filter(destinations::containsAll)
                 .map(target -> settled(state, target))
                 .orElseGet(() -> undecided(
@@ -41,6 +43,15 @@ public record PartitionDemand(
                         sides.replicationFactor(before.map(List::size)
                                 .orElse(state.listed().present().size())),
                         destinations));
+    }
+
+    /** Whether somebody has given it other or more replicas inside the destination: moving late topics must not undo that. */
+    private static boolean isPlacedAnew(Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
+        List<BrokerId> assigned = replicas.assigned();
+        return !replicas.isBeingReassigned()
+                && assigned.size() >= target.size()
+                && !target.containsAll(assigned)
+                && destinations.containsAll(assigned);
     }
 
     private static PartitionDemand settled(PartitionState state, List<BrokerId> target) {

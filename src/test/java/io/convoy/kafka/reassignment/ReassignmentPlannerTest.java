@@ -17,6 +17,7 @@ import io.convoy.kafka.model.KafkaModel;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.Replicas;
+import io.convoy.kafka.placement.AssignmentDecision;
 import io.convoy.kafka.placement.SourceAndDestination;
 import io.convoy.kafka.reassignment.RollingMoves.Limits;
 import java.util.ArrayList;
@@ -172,6 +173,18 @@ class ReassignmentPlannerTest {
 
         assertThat(undo.forecast().replicas()).isZero();
         assertThat(undo.isComplete()).isFalse();
+    }
+
+    @Test
+    void replicasThatSomebodyHasAddedSinceAPartitionArrivedStay() {
+        AssignmentDecision settled =
+                plan(first(topic("orders", 1, "1GiB", 1, 2), SIDES)).settled();
+        List<PartitionState> grown = topic("orders", 1, "1GiB", 11, 12, 13);
+
+        ReassignmentPlan later =
+                plan(new ReassignmentRequest(grown, SIDES, settled, ReassignmentOptions.usual(Crossing.ONCE)));
+
+        assertThat(later.isComplete()).isTrue();
     }
 
     @Test
