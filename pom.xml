@@ -49,6 +49,7 @@
     <nullaway.version>0.12.10</nullaway.version>
     <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=384m</tests.jvm>
+    <sbom.phase>none</sbom.phase>
     <argLine/>
   </properties>
 
@@ -451,6 +452,27 @@
           </includes>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- target/sbom.json: what the product consists of. The profiles that run LicencesIT write it. -->
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.1</version>
+        <configuration>
+          <outputFormat>json</outputFormat>
+          <outputName>sbom</outputName>
+          <includeTestScope>false</includeTestScope>
+          <includeBomSerialNumber>false</includeBomSerialNumber>
+          <skipAttach>true</skipAttach>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>${sbom.phase}</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -516,6 +538,9 @@
     <profile>
       <!-- Every claim about real servers that the default build leaves out, and nothing that it has shown. -->
       <id>full</id>
+      <properties>
+        <sbom.phase>package</sbom.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -546,6 +571,7 @@
       <id>nightly</id>
       <properties>
         <tests.jvm>-XX:+UseParallelGC</tests.jvm>
+        <sbom.phase>package</sbom.phase>
       </properties>
       <build>
         <plugins>
@@ -556,6 +582,7 @@
               <systemPropertyVariables>
                 <convoy.programs>1000000</convoy.programs>
                 <convoy.covers>100000</convoy.covers>
+                <convoy.calendars>100000</convoy.calendars>
                 <convoy.attacks>100</convoy.attacks>
                 <convoy.scale>true</convoy.scale>
               </systemPropertyVariables>
@@ -612,7 +639,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Formatter, Error Prone, NullAway and the list of components; -Dquick leaves them out while one tries things. -->
+      <!-- Formatter, Error Prone and NullAway; -Dquick leaves them out while one tries things. -->
       <id>quality</id>
       <activation>
         <property>
@@ -638,27 +665,6 @@
                 <phase>process-sources</phase>
                 <goals>
                   <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- target/sbom.json: what the product consists of. LicencesIT reads it. -->
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
-            <configuration>
-              <outputFormat>json</outputFormat>
-              <outputName>sbom</outputName>
-              <includeTestScope>false</includeTestScope>
-              <includeBomSerialNumber>false</includeBomSerialNumber>
-              <skipAttach>true</skipAttach>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>makeBom</goal>
                 </goals>
               </execution>
             </executions>

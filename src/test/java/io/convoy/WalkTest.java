@@ -26,10 +26,6 @@ class WalkTest {
             Pattern.compile("(?m)^\\d+\\. \\[`\\w+`]\\(\\.\\./src/main/java/(.*)\\.java\\)");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
 
-    private static final JavaClasses CONVOY = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.convoy");
-
     private record Walk(String name, int most, List<String> types) {
 
         @Override
@@ -69,10 +65,15 @@ class WalkTest {
     @ParameterizedTest
     @MethodSource("walks")
     void everyFileIsConnectedWithAnEarlierOne(Walk walk) {
+        JavaClasses types = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(file -> walk.types().stream().anyMatch(type -> file.contains(type.replace('.', '/'))))
+                .importPackages("io.convoy");
         List<String> astray = new ArrayList<>();
         for (int i = 1; i < walk.types().size(); i++) {
             String type = walk.types().get(i);
-            if (walk.types().subList(0, i).stream().noneMatch(earlier -> uses(earlier, type) || uses(type, earlier))) {
+            if (walk.types().subList(0, i).stream()
+                    .noneMatch(earlier -> uses(types, earlier, type) || uses(types, type, earlier))) {
                 astray.add(type);
             }
         }
@@ -81,8 +82,8 @@ class WalkTest {
     }
 
     /** Nested types are in the same file. */
-    private static boolean uses(String user, String used) {
-        return CONVOY.stream()
+    private static boolean uses(JavaClasses types, String user, String used) {
+        return types.stream()
                 .filter(type -> isOf(user, type))
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .anyMatch(dependency -> isOf(used, dependency.getTargetClass()));

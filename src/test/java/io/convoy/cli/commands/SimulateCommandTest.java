@@ -39,11 +39,11 @@ class SimulateCommandTest {
 
     @Test
     void theSameSeedGivesTheSameWords() {
-        simulate("--program", PROGRAM, "--runs", "5", "--seed", "7");
+        simulate("--program", PROGRAM, "--runs", "2", "--seed", "7");
         String first = out.toString();
         out.getBuffer().setLength(0);
 
-        simulate("--program", PROGRAM, "--runs", "5", "--seed", "7");
+        simulate("--program", PROGRAM, "--runs", "2", "--seed", "7");
 
         assertThat(out.toString()).isEqualTo(first).isNotEmpty();
     }

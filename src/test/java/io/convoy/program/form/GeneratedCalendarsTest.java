@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 class GeneratedCalendarsTest {
 
-    private static final int CALENDARS = 10_000;
+    private static final int CALENDARS = Integer.getInteger("convoy.calendars", 2_000);
     private static final Instant NOW = Instant.parse("2026-09-01T00:00:00Z");
     private static final Duration NEAR = Duration.ofHours(2);
     private static final DateTimeFormatter BASIC = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
