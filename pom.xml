@@ -452,27 +452,6 @@
           </includes>
         </configuration>
       </plugin>
-      <plugin>
-        <!-- target/sbom.json: what the product consists of. The profiles that run LicencesIT write it. -->
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
-        <configuration>
-          <outputFormat>json</outputFormat>
-          <outputName>sbom</outputName>
-          <includeTestScope>false</includeTestScope>
-          <includeBomSerialNumber>false</includeBomSerialNumber>
-          <skipAttach>true</skipAttach>
-        </configuration>
-        <executions>
-          <execution>
-            <phase>${sbom.phase}</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
@@ -639,7 +618,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Formatter, Error Prone and NullAway; -Dquick leaves them out while one tries things. -->
+      <!-- Formatter, Error Prone, NullAway and the list of components; -Dquick leaves them out while one tries things. -->
       <id>quality</id>
       <activation>
         <property>
@@ -665,6 +644,27 @@
                 <phase>process-sources</phase>
                 <goals>
                   <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- target/sbom.json: what the product consists of. The profiles that run LicencesIT write it. -->
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <configuration>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom</outputName>
+              <includeTestScope>false</includeTestScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <skipAttach>true</skipAttach>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>${sbom.phase}</phase>
+                <goals>
+                  <goal>makeBom</goal>
                 </goals>
               </execution>
             </executions>
