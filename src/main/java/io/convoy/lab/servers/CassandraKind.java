@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Apache Cassandra. */
 public record CassandraKind() implements ServerKind {
@@ -64,14 +65,20 @@ public record CassandraKind() implements ServerKind {
         return new CassandraLook(node.address());
     }
 
-    /** Each node sees all the others, and all agree on a schema. */
+    /** They, and those of their seeds that run, have each other up in their rings and agree on a schema. */
     @Override
     public Optional<String> apart(List<NodeDescription> nodes) {
-        Set<String> addresses = nodes.stream().map(NodeDescription::address).collect(Collectors.toSet());
+        // A new node is ready seconds before its first gossip: only its settings tell whom it is going to meet.
+        Stream<String> seeds = nodes.stream()
+                .flatMap(node -> contacts(node.settings()).stream())
+                .distinct()
+                .filter(seed -> !seed.isEmpty() && new CassandraLook(seed).isReady());
+        Set<String> addresses = Stream.concat(nodes.stream().map(NodeDescription::address), seeds)
+                .collect(Collectors.toSet());
         for (String address : addresses) {
-            Set<String> live = liveNodes(address);
-            if (!live.containsAll(addresses)) {
-                return Optional.of(address + " sees only " + live + " of " + addresses);
+            Set<String> members = liveMembers(address);
+            if (!members.containsAll(addresses)) {
+                return Optional.of(address + " sees only " + members + " of " + addresses);
             }
         }
         Set<Object> schemas =
@@ -83,6 +90,17 @@ public record CassandraKind() implements ServerKind {
 
     private static Object schemaVersion(String address) {
         return new CassandraLook(address).storageService("SchemaVersion").orElse("unknown");
+    }
+
+    // Gossip calls a node live before its tokens are known; until then its datacenter cannot be given replicas.
+    private static Set<String> liveMembers(String address) {
+        Set<String> live = liveNodes(address);
+        return new CassandraLook(address)
+                .storageService("TokenToEndpointMap").stream()
+                        .flatMap(owners -> ((Map<?, ?>) owners).values().stream())
+                        .map(Object::toString)
+                        .filter(live::contains)
+                        .collect(Collectors.toSet());
     }
 
     private static Set<String> liveNodes(String address) {
