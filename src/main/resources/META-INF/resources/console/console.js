@@ -3,22 +3,61 @@
   const live = document.getElementById('live');
   const silence = 12_000;
   const skew = Date.parse(live?.dataset.now) - Date.now();
+  const pause = 3_000;
+  let pulse = live?.dataset.pulse;
   let heard = Date.now();
+  let lost = false;
+  let behind = false;
+  let source;
+  let due = 0;
 
-  // The page says how old it is while nothing is heard from Convoy.
+  // The page says how old it is while nothing is heard from Convoy, or while it cannot fetch what it has been told of.
   const clock = moment => new Date(moment).toLocaleTimeString([], {hour: '2-digit', minute: '2-digit', second: '2-digit'});
   const tell = () => {
-    const stale = Date.now() - heard > silence;
+    const stale = lost || behind;
     const words = stale ? `Stale since ${clock(heard)}: Convoy does not answer, trying again` : 'Live';
     if (live.textContent !== words) live.textContent = words;
     live.classList.toggle('stale', stale);
   };
-  const hear = () => { heard = Date.now(); tell(); };
-  if (live?.hasAttribute('hx-sse:connect')) {
-    for (const event of ['alive', 'news', 'htmx:sse:after:connection']) live.addEventListener(event, hear);
-    live.addEventListener('htmx:sse:error', () => { heard = Math.min(heard, Date.now() - silence - 1); tell(); });
-    document.addEventListener('visibilitychange', () => { if (!document.hidden) heard = Math.max(heard, Date.now() - silence + 3_000); });
-    setInterval(tell, 1_000);
+  const hear = event => {
+    pulse = event.data;
+    lost = false;
+    due = Date.now() + silence;
+    if (!behind) heard = Date.now();
+    if (behind || event.type === 'news') live.dispatchEvent(new Event('news'));
+    tell();
+  };
+  const hangUp = wait => {
+    source?.close();
+    source = null;
+    due = Date.now() + wait;
+  };
+  const lose = wait => {
+    hangUp(wait);
+    lost = true;
+    tell();
+  };
+
+  // A browser gives up at a proxy's error, and never notices a connection that has died while the laptop slept: so this connects.
+  const listen = () => {
+    if (document.hidden || Date.now() < due) return;
+    if (source) lose(0);
+    due = Date.now() + silence;
+    source = new EventSource(`/ui/live?since=${encodeURIComponent(pulse)}`);
+    for (const event of ['alive', 'news']) source.addEventListener(event, hear);
+    source.addEventListener('error', () => lose(pause));
+  };
+  if (pulse) {
+    document.addEventListener('htmx:finally:request', event => {
+      if (event.target.id !== 'page') return;
+      const {response, text} = event.detail.ctx;
+      behind = text === undefined || response.status >= 500;
+      tell();
+    });
+    // A browser has six connections to a server: tabs in the background keep none.
+    document.addEventListener('visibilitychange', () => { hangUp(0); listen(); });
+    setInterval(listen, 1_000);
+    listen();
     tell();
   }
 

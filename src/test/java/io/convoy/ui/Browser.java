@@ -122,6 +122,12 @@ final class Browser implements AutoCloseable {
                 .equals("complete " + address));
     }
 
+    /** From now on requests to addresses like these fail, and no others. */
+    void block(String... patterns) {
+        call("Network.enable", Map.of());
+        call("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
+    }
+
     /** Until the page has these words, whichever page that is by then. */
     void awaitText(String words) {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(

@@ -159,6 +159,48 @@ class ConsoleJourneyIT {
                 .isEqualTo("half a wo,ledger,true");
     }
 
+    @Test
+    void aPageWhoseFirstConnectionFailsTriesAgain() {
+        browser.block("*/ui/live*");
+        open("/ui/clusters");
+        browser.awaitText("Stale since");
+        imported("ratings");
+
+        browser.block();
+
+        browser.awaitText("ratings");
+        browser.awaitText("Live");
+    }
+
+    @Test
+    void aPageThatCouldNotFetchItsNewsFetchesThemLater() {
+        open("/ui/clusters");
+        browser.awaitText("Live");
+        browser.block("*/ui/clusters*");
+        imported("reviews");
+        browser.awaitText("Stale since");
+
+        browser.block();
+
+        browser.awaitText("reviews");
+        browser.awaitText("Live");
+    }
+
+    @Test
+    void aConnectionThatHasDiedWithoutAWordIsReplaced() {
+        String firstIsDeaf = """
+                const Real = EventSource;
+                EventSource = function () { EventSource = Real; return {addEventListener() {}, close() {}}; };
+                """;
+        browser.call("Page.addScriptToEvaluateOnNewDocument", Map.of("source", firstIsDeaf));
+        open("/ui/clusters");
+
+        imported("returns");
+
+        browser.awaitText("returns");
+        browser.awaitText("Live");
+    }
+
     private static void imported(String cluster) {
         convoy.client()
                 .postBytes("/inventory/imports", INVENTORY.formatted(cluster).getBytes(StandardCharsets.UTF_8));
