@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 public final class BrokerMembership implements Membership {
 
     private static final Duration LOOK_LATER = Duration.ofSeconds(10);
+    private static final Duration REST_PER_BROKER = Duration.ofMillis(125);
 
     private final KafkaConnections links;
     private final MovePartitionsHandler mover;
@@ -87,7 +88,18 @@ public final class BrokerMembership implements Membership {
                 .filter(node -> !Collections.disjoint(ids(List.of(node), alive), alive.ids()))
                 .map(node -> NodeOrder.of(context.cluster().name(), step, node))
                 .toList();
-        return votes.of(ids(nodes, alive), live, step, context).or(() -> empty.stop(up));
+        return votes.of(ids(nodes, alive), live, step, context)
+                .or(() -> empty.stop(up))
+                .map(outcome -> paced(outcome, alive.brokers().size()));
+    }
+
+    /** Each look reads every partition of the cluster, and people may need an hour to stop brokers: a large one is asked less often. */
+    static Outcome paced(Outcome outcome, int brokers) {
+        Duration rest = REST_PER_BROKER.multipliedBy(brokers);
+        return outcome instanceof Outcome.Waiting waiting
+                        && waiting.checkAgainAfter().compareTo(rest) < 0
+                ? new Outcome.Waiting(waiting.progress(), rest)
+                : outcome;
     }
 
     private boolean isGivenUp(StepContext context, RetireNodes step) {

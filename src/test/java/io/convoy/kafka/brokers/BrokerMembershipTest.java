@@ -2,11 +2,13 @@ package io.convoy.kafka.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.execution.run.Outcome;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.provision.ProvisionState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +42,15 @@ class BrokerMembershipTest {
         assertThat(LateVotes.stopping(new ProvisionState.Underway("Stop c1 and keep its data")))
                 .contains(": Stop c1 and keep its data");
         assertThat(LateVotes.stopping(new ProvisionState.Stopped("10.0.0.1"))).isEmpty();
+    }
+
+    @Test
+    void aLargeClusterIsLookedAtLessOftenWhileItsBrokersStop() {
+        Outcome stopping = Outcome.waiting("Brokers stop", Duration.ofMillis(500));
+
+        assertThat(BrokerMembership.paced(stopping, 4)).isEqualTo(stopping);
+        assertThat(BrokerMembership.paced(stopping, 120))
+                .isEqualTo(Outcome.waiting("Brokers stop", Duration.ofSeconds(15)));
     }
 
     private static PlannedNode node(String address, int number) {
