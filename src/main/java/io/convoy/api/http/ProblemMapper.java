@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -98,6 +99,13 @@ class ProblemMapper {
                 + NearestWord.to(unknown.getPropertyName(), known)
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse("known here are " + String.join(", ", known));
+    }
+
+    /** Whoever asked has left, as a browser does at each click: nobody reads this answer, and nobody has to act. */
+    @ServerExceptionMapper
+    Response left(ClosedChannelException closed, UriInfo uri) {
+        LOG.debugf(closed, "The connection closed while %s was answered", uri.getPath());
+        return Problems.of(503, "The connection was closed before the answer was complete", uri.getPath());
     }
 
     @ServerExceptionMapper
