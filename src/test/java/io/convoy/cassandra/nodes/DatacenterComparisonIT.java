@@ -100,6 +100,7 @@ class DatacenterComparisonIT {
 
     @Test
     @Order(1)
+    @Timeout(1500) // The nightly tier writes for ten minutes.
     void noDifferenceIsInventedWhileAClientWritesIntoHotPartitions() {
         try (BusyTables busy = BusyTables.written(operator())) {
             Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("convoy.writing", 10)));
