@@ -86,6 +86,8 @@ class K8ssandraTroubleIT {
         convoy.awaitBegun(run, "join-datacenter");
         kubernetes.operators().breakRebuildOf("shop-dc-east2-r1-sts-0");
         kubernetes.operators().breakRebuildOf("shop-dc-new-r2-sts-0");
+        // Killed before it has noted the job that fails, Convoy would ask for another one and never hear of the first.
+        convoy.awaitFailure(run, "rebuild-pods");
         convoy.killAt(run, "rebuild-pods");
         convoy.killAt(run, "replicate-shop-2");
         convoy.killAt(run, "rebuild-by-operator");

@@ -110,6 +110,14 @@ final class TestConvoy implements AutoCloseable {
                         && !step.path("status").asText().equals("PENDING")));
     }
 
+    /** Until an attempt at a step of that kind has failed. */
+    void awaitFailure(String run, String kind) {
+        awaitRun(run, seen -> items(seen.path("steps"))
+                .filter(step -> isOf(kind, step))
+                .flatMap(step -> items(step.path("attempts")))
+                .anyMatch(attempt -> attempt.path("result").asText().equals("FAILED")));
+    }
+
     void killAt(String run, String kind) {
         awaitBegun(run, kind);
         kill();
