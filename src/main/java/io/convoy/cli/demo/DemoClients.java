@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ApiRefusal;
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.inventory.model.Counted;
 import io.convoy.lab.cassandraclients.CassandraWitness;
 import io.convoy.lab.cassandraclients.ClientRoute;
 import io.convoy.lab.cassandraclients.DropPermission;
@@ -80,6 +81,7 @@ final class DemoClients implements DemoUsers {
     @Override
     public void phase(String name) {
         witness.phase(name);
+        dropper.datacenterLeaves(name.equals("retirement") || name.equals(DemoRun.ROLLING_BACK));
     }
 
     @Override
@@ -114,9 +116,16 @@ final class DemoClients implements DemoUsers {
                                 + " and from each node's own copy",
                         times.pace(),
                         drops.done() + " tables were dropped by a client job; Convoy delayed " + drops.deferred()
-                                + " drops while data was copied"),
+                                + " drops while data was copied" + ungranted(drops)),
                 report.text() + drops.text(),
                 times.fault().or(() -> incomplete(report, nodes)).or(() -> failed(drops)));
+    }
+
+    private static String ungranted(DropReport drops) {
+        return drops.ungranted() == 0
+                ? ""
+                : "; Cassandra could not write the rights to " + Counted.of(drops.ungranted(), "table")
+                        + " while a datacenter left";
     }
 
     private static Optional<String> incomplete(WitnessReport report, List<String> nodes) {

@@ -12,6 +12,8 @@ import java.util.Set;
 /** Follows one cluster's run, and plays the people that it asks: the owners of its clients, and whoever says "no way back". */
 final class DemoRun {
 
+    static final String ROLLING_BACK = "rolling back";
+
     private static final Duration LONGEST_START = Duration.ofMinutes(2);
 
     private static final Set<String> ASKING = Set.of("gate", "leave-clients", "point-of-no-return");
@@ -68,7 +70,7 @@ final class DemoRun {
 
     private void accompany(String run, JsonNode step) {
         boolean back = step.path("status").asText().equals("UNDOING");
-        users.phase(back ? "rolling back" : step.path("phase").asText());
+        users.phase(back ? ROLLING_BACK : step.path("phase").asText());
         String kind = step.path(back ? "undo" : "kind").asText();
         // Whoever is started anew before Convoy has looked once would seem to be there since before.
         boolean hasLooked =

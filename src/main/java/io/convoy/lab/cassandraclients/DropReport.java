@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * What became of a customer's drops.
  *
- * @param ungranted tables that were made, but whose maker got no right to drop them; they stay
+ * @param ungranted tables that were made or dropped, but whose maker's rights could not be written; those that were made stay
  * @param done tables dropped
  * @param deferred times that permission was not given; the job tried again later
  * @param refused times that the server refused, by a guardrail or for want of a right
@@ -26,7 +26,7 @@ public record DropReport(
 
     /** For people. */
     public String text() {
-        return "Table dropper: %d tables created, %d without a right to drop them, %d dropped, %d drops deferred, %d refused by the server, %d errors %s"
+        return "Table dropper: %d tables created, %d whose rights could not be written, %d dropped, %d drops deferred, %d refused by the server, %d errors %s"
                 .formatted(created, ungranted, done, deferred, refused, errors, messages);
     }
 }

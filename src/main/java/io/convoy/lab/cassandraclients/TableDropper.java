@@ -1,11 +1,13 @@
 package io.convoy.lab.cassandraclients;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.servererrors.AlreadyExistsException;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.driver.api.core.servererrors.QueryConsistencyException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.convoy.lab.files.Pause;
 import io.convoy.lab.witness.ErrorTally;
@@ -42,6 +44,7 @@ public final class TableDropper implements AutoCloseable {
     private final ErrorTally errors = new ErrorTally();
     private final CountDownLatch stop = new CountDownLatch(1);
     private int tried;
+    private volatile boolean datacenterLeaves;
     private final Thread worker = new Thread(this::work, "table-dropper");
 
     private TableDropper(ClientRoute route, DropPermission permission, Duration pause) {
@@ -71,6 +74,11 @@ public final class TableDropper implements AutoCloseable {
         client.cutOver(route);
     }
 
+    /** While one does, Cassandra cannot write rights for a while, as plans announce: such failures are counted, but not as errors. */
+    public void datacenterLeaves(boolean leaves) {
+        datacenterLeaves = leaves;
+    }
+
     public DropReport report() {
         return new DropReport(
                 created.get(),
@@ -85,14 +93,25 @@ public final class TableDropper implements AutoCloseable {
 
     private void work() {
         while (stop.getCount() > 0) {
+            boolean wasLeaving = datacenterLeaves;
             try {
                 createTable();
                 dropOldest();
             } catch (DriverException e) {
-                errors.add(e);
+                if ((wasLeaving || datacenterLeaves) && isAboutRights(e)) {
+                    ungranted.incrementAndGet();
+                } else {
+                    errors.add(e);
+                }
             }
             waitForNext();
         }
+    }
+
+    /** This job never asks for EACH_QUORUM: Cassandra does, to note who may use a table that has come or gone. */
+    private static boolean isAboutRights(DriverException failure) {
+        return failure instanceof QueryConsistencyException write
+                && write.getConsistencyLevel() == ConsistencyLevel.EACH_QUORUM;
     }
 
     private void waitForNext() {

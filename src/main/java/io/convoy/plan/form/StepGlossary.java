@@ -105,7 +105,9 @@ final class StepGlossary {
                         + counted(s.nodesPerRack()) + "), and all nodes agree on one schema.",
                 "Drivers learn about the new nodes. Drivers with a local datacenter (all current ones) do not use"
                         + " them. A policy without one (plain round robin) would send requests there: change it first.",
-                "");
+                "Changes of roles and rights while a datacenter leaves, in a rollback too: they fail from when its nodes"
+                        + " stop until it is out of system_auth. So do CREATE TABLE and DROP TABLE, after they have"
+                        + " taken effect: the creator of a table then has no rights to it. Pause such jobs meanwhile.");
         say(LeaveDatacenter.class, s -> "No node of " + code(s.datacenter()) + " is in the ring.");
         say(
                 ProveNoClients.class,
