@@ -56,6 +56,9 @@ final class Rooms {
             wave.people               store admission
             wave.timeline             admission people
             wave.today                admission
+            provision.files
+            provision.adapters        files
+            provision.orders          files
             cassandra.model
             cassandra.access          model
             cassandra.link            model access

@@ -26,10 +26,10 @@ class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
 
     @Override
     public Outcome advance(ProvisionNodes step, StepContext context) {
-        Provisioner provisioner = provisioners.chosen();
+        Provisioner provisioner = provisioners.of(context.cluster());
         NodeTally tally = new NodeTally();
         for (PlannedNode node : step.nodes()) {
-            tally.add(node, provisioner.provide(NodeOrder.of(context.cluster().name(), step, node)));
+            tally.add(node, provisioner.provide(NodeOrder.of(context.cluster(), step, node)));
         }
         return tally.outcome(ProvisionState.Present.class, "run", settings.askAgain());
     }

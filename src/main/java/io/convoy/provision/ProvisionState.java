@@ -15,6 +15,14 @@ public sealed interface ProvisionState {
     /** Not running, with its data kept; {@link Provisioner#provide} starts it again. */
     record Stopped(String address) implements ProvisionState {}
 
-    /** It will not come without somebody's help. */
+    /**
+     * The operator has to act.
+     *
+     * @param instruction complete, because it may be all that the operator reads
+     * @param confirmable whether Convoy cannot observe the result, so that the operator has to confirm it
+     */
+    record ActionRequired(String instruction, boolean confirmable) implements ProvisionState {}
+
+    /** The provisioner reported an error, or could not be called. */
     record Failed(String reason) implements ProvisionState {}
 }

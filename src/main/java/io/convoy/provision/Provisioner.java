@@ -12,6 +12,11 @@ public interface Provisioner {
     /** Brings the node nearer to running. */
     ProvisionState provide(NodeOrder order);
 
+    /** Starts a stopped node on its data, with its configuration replaced by the order's. */
+    default ProvisionState reconfigure(NodeOrder order) {
+        return provide(order);
+    }
+
     /** Stops the node's process and keeps its data, for a node that a rollback may want again. */
     ProvisionState stop(NodeOrder order);
 

@@ -1,5 +1,6 @@
 package io.convoy.provision;
 
+import io.convoy.inventory.model.Cluster;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -23,7 +24,7 @@ public class Provisioners {
         this.chosen = chosen;
     }
 
-    public Provisioner chosen() {
+    public Provisioner of(Cluster cluster) {
         return chosen.get();
     }
 

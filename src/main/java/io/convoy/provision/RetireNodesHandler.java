@@ -39,10 +39,10 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
     }
 
     private Outcome retire(RetireNodes step, StepContext context) {
-        Provisioner provisioner = provisioners.chosen();
+        Provisioner provisioner = provisioners.of(context.cluster());
         NodeTally tally = new NodeTally();
         for (PlannedNode node : step.nodes()) {
-            NodeOrder order = NodeOrder.of(context.cluster().name(), step, node);
+            NodeOrder order = NodeOrder.of(context.cluster(), step, node);
             boolean isGone = provisioner.look(order) instanceof ProvisionState.Absent;
             Optional<Outcome> obstacle = isGone ? Optional.empty() : guard.obstacle(step, context, List.of(node));
             if (obstacle.isPresent()) {

@@ -4,6 +4,7 @@ import io.convoy.base.Digest;
 import io.convoy.base.DurationWords;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Attempt.Result;
+import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.OwnPace;
 import io.convoy.execution.run.Progress;
@@ -34,14 +35,26 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> notew
             return waiting(work, waiting, now);
         }
         if (outcome instanceof Outcome.Blocked blocked) {
-            Attempt attempt = work.attempt().progressed(Progress.unmeasured(blocked.reason()), now);
-            Instant until = now.plus(blocked.checkAgainAfter());
-            return new Settlement(at(work).waits(until, blocked.reason()), attempt, Optional.empty());
+            OperatorRequest correction = new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of());
+            return awaitOperator(
+                    work, Progress.unmeasured(blocked.reason()).awaiting(correction), blocked.checkAgainAfter(), now);
+        }
+        if (outcome instanceof Outcome.NeedsOperator needs) {
+            return awaitOperator(work, needs.progress().awaiting(needs.request()), needs.checkAgainAfter(), now);
         }
         if (outcome instanceof Outcome.LookFailed lost) {
             return lookFailed(work, lost.reason(), policy, now);
         }
         return failed(work, (Outcome.Failed) outcome, policy, now);
+    }
+
+    private static Settlement awaitOperator(
+            ClaimedStep work, Progress progress, Duration checkAgainAfter, Instant now) {
+        Attempt attempt = work.attempt().progressed(progress, now);
+        return new Settlement(
+                at(work).waits(now.plus(checkAgainAfter), progress.detail()),
+                attempt.with(attempt.setbacks().restartClock(now)),
+                Optional.empty());
     }
 
     private static Settlement done(ClaimedStep work, Outcome.Done done, Instant now) {

@@ -21,6 +21,8 @@ final class StepLog {
             goesOn(work, waiting.progress().detail(), now);
         } else if (outcome instanceof Outcome.Blocked blocked) {
             goesOn(work, blocked.reason(), now);
+        } else if (outcome instanceof Outcome.NeedsOperator needs) {
+            goesOn(work, needs.progress().detail(), now);
         } else if (outcome instanceof Outcome.LookFailed lost) {
             LOG.warnf(
                     "%s: checking step %s of run %s failed: %s",

@@ -23,6 +23,18 @@ public sealed interface Outcome {
     /** Only a person can help: a gate that waits for its answer, a preflight that found a blocker. Asked again meanwhile. */
     record Blocked(String reason, Duration checkAgainAfter) implements Outcome {}
 
+    /** The operator has to do something by hand. The wait has no time limit, and is shown wherever the run is. */
+    record NeedsOperator(Progress progress, OperatorRequest request, Duration checkAgainAfter) implements Outcome {
+
+        /** Waits for actions whose result the step observes by itself. */
+        public static NeedsOperator of(String summary, List<String> instructions, Duration checkAgainAfter) {
+            return new NeedsOperator(
+                    Progress.unmeasured(summary),
+                    new OperatorRequest(OperatorRequest.Need.ACTION, instructions),
+                    checkAgainAfter);
+        }
+    }
+
     /**
      * The attempt failed.
      *

@@ -1,6 +1,7 @@
 package io.convoy.execution.run;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -9,8 +10,9 @@ import java.util.OptionalDouble;
  * @param detail one line for people
  * @param fraction 0 to 1 where it can be measured
  * @param parts the same for each node, where the step works on several
+ * @param request what the step waits for the operator to do; empty while it works by itself
  */
-public record Progress(String detail, OptionalDouble fraction, List<Part> parts) {
+public record Progress(String detail, OptionalDouble fraction, List<Part> parts, Optional<OperatorRequest> request) {
 
     /** One node's share. */
     public record Part(String name, String detail, OptionalDouble fraction) {}
@@ -19,9 +21,19 @@ public record Progress(String detail, OptionalDouble fraction, List<Part> parts)
         parts = List.copyOf(parts);
     }
 
+    /** The progress of a step that works by itself. */
+    public Progress(String detail, OptionalDouble fraction, List<Part> parts) {
+        this(detail, fraction, parts, Optional.empty());
+    }
+
+    /** The same progress, of a step that waits for the operator. */
+    public Progress awaiting(OperatorRequest wanted) {
+        return new Progress(detail, fraction, parts, Optional.of(wanted));
+    }
+
     /** The same, and something more to say about it. */
     public Progress with(String more) {
-        return new Progress(detail + "; " + more, fraction, parts);
+        return new Progress(detail + "; " + more, fraction, parts, request);
     }
 
     public static Progress unmeasured(String detail) {

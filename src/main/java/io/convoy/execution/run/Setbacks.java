@@ -27,6 +27,11 @@ public record Setbacks(int looks, int attempts, OptionalDouble furthest, String 
         return new Setbacks(looks + 1, attempts, furthest, memory, begun);
     }
 
+    /** Time spent waiting for the operator does not count against the step's limit, so its clock restarts. */
+    public Setbacks restartClock(Instant now) {
+        return new Setbacks(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now));
+    }
+
     Setbacks lookTaken() {
         return new Setbacks(0, attempts, furthest, memory, begun);
     }

@@ -10,6 +10,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Counted;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.Clients;
@@ -41,7 +42,10 @@ final class TargetBinder {
             "prefixedTopics",
             "mirrorWorkers",
             "clientsQuiet",
-            "keyspaces");
+            "keyspaces",
+            "provisioner",
+            "version",
+            "settings");
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) ?%");
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
     private static final List<String> KEYSPACE_KEYS = List.of("name", "replicas", "compare", "first");
@@ -70,6 +74,7 @@ final class TargetBinder {
             Clients clients = clients(target, kind);
             List<KeyspaceWish> keyspaces = keyspaces(target, kind);
             Optional<Integer> workers = target.optional("mirrorWorkers", text -> workers(text, planned, kind));
+            Provisioning provisioning = new ProvisioningBinder(problems).bind(target, kind);
             return strategy.map(given -> new Target(
                     given,
                     planned,
@@ -80,7 +85,8 @@ final class TargetBinder {
                     access,
                     clients,
                     keyspaces,
-                    workers));
+                    workers,
+                    provisioning));
         });
     }
 

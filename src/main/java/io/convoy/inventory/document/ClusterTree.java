@@ -166,6 +166,9 @@ final class ClusterTree {
                     "keyspaces",
                     target.keyspaces().stream().map(ClusterTree::wish).toList());
         }
+        target.provisioning().provisioner().ifPresent(name -> tree.put("provisioner", name));
+        target.provisioning().version().ifPresent(version -> tree.put("version", version));
+        putUnlessEmpty(tree, "settings", target.provisioning().settings());
         target.cutover().ifPresent(cutover -> tree.put("cutover", cutover(cutover)));
         if (!target.zookeeperServers().isEmpty()) {
             tree.put("zookeeperServers", texts(target.zookeeperServers()));

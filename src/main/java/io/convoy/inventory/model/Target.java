@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param clients what only people know of the clients; Kafka only
  * @param keyspaces those of which the owners want something special; Cassandra only
  * @param mirrorWorkers how many processes share the work of MirrorMaker, where that copies; Kafka only
+ * @param provisioning who starts the new nodes, and how they differ from the old ones
  */
 public record Target(
         String strategy,
@@ -30,7 +31,8 @@ public record Target(
         Optional<Access> access,
         Clients clients,
         List<KeyspaceWish> keyspaces,
-        Optional<Integer> mirrorWorkers) {
+        Optional<Integer> mirrorWorkers,
+        Provisioning provisioning) {
 
     /** Stands for the strategy that Convoy proposes when it has looked at a Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
@@ -62,7 +64,8 @@ public record Target(
                 access,
                 clients,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Provisioning.DEFAULT);
     }
 
     /** One of which nothing is said that only Kafka needs. */
@@ -76,6 +79,22 @@ public record Target(
                 List.of(),
                 Optional.empty(),
                 Clients.UNKNOWN);
+    }
+
+    /** The same target with other choices for its new nodes. */
+    public Target with(Provisioning chosen) {
+        return new Target(
+                strategy,
+                datacenters,
+                cutover,
+                throttle,
+                canaryTopic,
+                zookeeperServers,
+                access,
+                clients,
+                keyspaces,
+                mirrorWorkers,
+                chosen);
     }
 
     /**

@@ -86,10 +86,10 @@ public final class BrokerMembership implements Membership {
         LiveBrokers alive = live.brokers();
         List<NodeOrder> up = nodes.stream()
                 .filter(node -> !Collections.disjoint(ids(List.of(node), alive), alive.ids()))
-                .map(node -> NodeOrder.of(context.cluster().name(), step, node))
+                .map(node -> NodeOrder.of(context.cluster(), step, node))
                 .toList();
         return votes.of(ids(nodes, alive), live, step, context)
-                .or(() -> empty.stop(up))
+                .or(() -> empty.stop(context.cluster(), up))
                 .map(outcome -> paced(outcome, alive.brokers().size()));
     }
 

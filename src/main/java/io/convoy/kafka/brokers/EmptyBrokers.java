@@ -1,6 +1,7 @@
 package io.convoy.kafka.brokers;
 
 import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.provision.NodeOrder;
@@ -21,10 +22,10 @@ record EmptyBrokers(Provisioners provisioners) {
     private static final Duration SOON = Duration.ofMillis(500);
 
     /** Has those stop that the cluster takes for alive; empty where there is none. */
-    Optional<Outcome> stop(List<NodeOrder> up) {
+    Optional<Outcome> stop(Cluster cluster, List<NodeOrder> up) {
         List<String> told = new ArrayList<>();
         for (NodeOrder broker : up) {
-            ProvisionState state = provisioners.chosen().stop(broker);
+            ProvisionState state = provisioners.of(cluster).stop(broker);
             if (state instanceof ProvisionState.Failed failed) {
                 return Optional.of(Outcome.retry(broker.node() + ": " + failed.reason()));
             }

@@ -8,6 +8,7 @@ import io.convoy.kafka.client.Quorum.Learner;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
 import io.convoy.provision.Provisioners;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,17 +27,19 @@ record LateVotes(Provisioners provisioners) {
     /** What is done about the first of these that has a vote; empty where none has. */
     Optional<Outcome> of(Collection<Integer> asked, LiveCluster live, RetireNodes step, StepContext context) {
         return live.quorum().flatMap(quorum -> quorum.nextToGo(asked::contains)
-                .map(voter -> dismiss(voter, quorum, live, order(voter, step, context))));
+                .map(voter ->
+                        dismiss(voter, quorum, live, order(voter, step, context), provisioners.of(context.cluster()))));
     }
 
     private static Optional<NodeOrder> order(Learner voter, RetireNodes step, StepContext context) {
         return step.nodes().stream()
                 .filter(node -> node.number().equals(Optional.of(voter.id())))
-                .map(node -> NodeOrder.of(context.cluster().name(), step, node))
+                .map(node -> NodeOrder.of(context.cluster(), step, node))
                 .findFirst();
     }
 
-    private Outcome dismiss(Learner voter, Quorum quorum, LiveCluster live, Optional<NodeOrder> order) {
+    private static Outcome dismiss(
+            Learner voter, Quorum quorum, LiveCluster live, Optional<NodeOrder> order, Provisioner provisioner) {
         if (!quorum.canDismiss(voter.id())) {
             return Outcome.waiting(
                     "Controller " + voter.id() + " has a vote, and without it too few of the voters "
@@ -44,8 +47,8 @@ record LateVotes(Provisioners provisioners) {
                             + " lag or are down. It is not deleted",
                     LATER);
         }
-        Optional<String> stopping = order.filter(node -> quorum.canMiss(voter.id()))
-                .flatMap(node -> stopping(provisioners.chosen().stop(node)));
+        Optional<String> stopping =
+                order.filter(node -> quorum.canMiss(voter.id())).flatMap(node -> stopping(provisioner.stop(node)));
         if (stopping.isPresent()) {
             return Outcome.waiting(
                     "Controller " + voter.id() + " stops, before it loses its vote" + stopping.get(), SOON);

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +32,7 @@ class MirrorKeeper {
     /** Between restarts: it takes a while until it says that it is at work again. */
     private static final Duration BACKOFF = Duration.ofMinutes(2);
 
-    private final Supplier<Provisioner> provisioner;
+    private final Function<Cluster, Provisioner> provisioner;
     private final Function<Cluster, Optional<MirrorFailure>> failures;
     private final Duration backoff;
 
@@ -48,11 +47,13 @@ class MirrorKeeper {
 
     @Inject
     MirrorKeeper(Provisioners provisioners, KafkaConnections links) {
-        this(provisioners::chosen, cluster -> failure(cluster, links), BACKOFF);
+        this(provisioners::of, cluster -> failure(cluster, links), BACKOFF);
     }
 
     MirrorKeeper(
-            Supplier<Provisioner> provisioner, Function<Cluster, Optional<MirrorFailure>> failures, Duration backoff) {
+            Function<Cluster, Provisioner> provisioner,
+            Function<Cluster, Optional<MirrorFailure>> failures,
+            Duration backoff) {
         this.provisioner = provisioner;
         this.failures = failures;
         this.backoff = backoff;
@@ -62,18 +63,18 @@ class MirrorKeeper {
     Optional<String> tend(Cluster cluster, Instant now) {
         ProvisionNodes start = mirror(cluster).start();
         List<NodeOrder> workers = start.nodes().stream()
-                .map(node -> NodeOrder.of(cluster.name(), start, node))
+                .map(node -> NodeOrder.of(cluster, start, node))
                 .toList();
-        List<String> missing =
-                workers.stream().flatMap(worker -> provide(worker).stream()).toList();
+        List<String> missing = workers.stream()
+                .flatMap(worker -> provide(cluster, worker).stream())
+                .toList();
         return missing.isEmpty()
-                ? failures.apply(cluster)
-                        .map(failure -> restart(failure, cluster.name(), suspects(failure, workers), now))
+                ? failures.apply(cluster).map(failure -> restart(failure, cluster, suspects(failure, workers), now))
                 : Optional.of(String.join(". ", missing));
     }
 
-    private Optional<String> provide(NodeOrder worker) {
-        ProvisionState state = provisioner.get().provide(worker);
+    private Optional<String> provide(Cluster cluster, NodeOrder worker) {
+        ProvisionState state = provisioner.apply(cluster).provide(worker);
         if (state instanceof ProvisionState.Present) {
             return Optional.empty();
         }
@@ -108,18 +109,18 @@ class MirrorKeeper {
         return new TwoClusterMigration(MovingNodes.of(cluster), Optional.empty());
     }
 
-    private String restart(MirrorFailure failure, ClusterName cluster, List<NodeOrder> workers, Instant now) {
-        Restart last = restarted.getOrDefault(cluster, new Restart(Instant.EPOCH, ""));
+    private String restart(MirrorFailure failure, Cluster cluster, List<NodeOrder> workers, Instant now) {
+        Restart last = restarted.getOrDefault(cluster.name(), new Restart(Instant.EPOCH, ""));
         boolean isNew = !failure.since().isBefore(last.at());
         if (!now.isBefore(last.at().plus(isNew ? backoff : backoff.multipliedBy(LONGEST_START)))) {
             last = new Restart(
                     now,
                     workers.stream()
-                            .map(provisioner.get()::stop)
+                            .map(provisioner.apply(cluster)::stop)
                             .map(MirrorKeeper::detail)
                             .distinct()
                             .collect(Collectors.joining()));
-            restarted.put(cluster, last);
+            restarted.put(cluster.name(), last);
         }
         return "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
                 + ". Convoy restarts MirrorMaker every " + DurationWords.of(backoff) + " until it works"

@@ -4,6 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
@@ -24,7 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Carries out {@link EnsembleFork}, one stop or start at a time, once no broker needs the other ensemble any more. */
 @Singleton
@@ -36,15 +37,15 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     /** The servers, by their ids, that have left the old ensemble and were started again. */
     record Restarted(Set<Integer> servers) {}
 
-    private final Supplier<Provisioner> provisioner;
+    private final Function<Cluster, Provisioner> provisioner;
     private final KafkaConnections links;
 
     @Inject
     ForkMetadataHandler(Provisioners provisioners, KafkaConnections links) {
-        this(provisioners::chosen, links);
+        this(provisioners::of, links);
     }
 
-    ForkMetadataHandler(Supplier<Provisioner> provisioner, KafkaConnections links) {
+    ForkMetadataHandler(Function<Cluster, Provisioner> provisioner, KafkaConnections links) {
         this.provisioner = provisioner;
         this.links = links;
     }
@@ -61,7 +62,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     @Override
     public Outcome advance(ForkMetadata step, StepContext context, StepMemory<Restarted> memory) {
-        Provisioner chosen = provisioner.get();
+        Provisioner chosen = provisioner.apply(context.cluster());
         EnsembleFork course = new EnsembleFork(
                 step.servers().stream()
                         .map(server -> new Member(server, running(server, chosen.look(order(step, server, context)))))
@@ -146,7 +147,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                 Optional.empty(),
                 Optional.of(server.id()));
         return NodeOrder.of(
-                context.cluster().name(),
+                context.cluster(),
                 new ProvisionNodes(
                         step.datacenter(), MetadataServers.SOFTWARE, step.version(), List.of(node), step.settings()),
                 node);

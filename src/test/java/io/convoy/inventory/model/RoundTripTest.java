@@ -200,7 +200,21 @@ class RoundTripTest {
                         maybe(random, random.nextBoolean()),
                         maybe(random, Duration.ofSeconds(10 + random.nextInt(100_000)))),
                 List.of(),
-                maybe(random, 1));
+                maybe(random, 1),
+                new Provisioning(
+                        maybe(random, "gcp-europe"),
+                        maybe(random, "3.9.2"),
+                        random.nextBoolean()
+                                ? Map.of()
+                                : Map.of(
+                                        "log.retention.hours",
+                                        "0168",
+                                        "ssl.endpoint.identification.algorithm",
+                                        "",
+                                        "ssl.key.password",
+                                        "${env:KEY}",
+                                        "zoo.cfg/dataDir",
+                                        "/data/${node.name}")));
     }
 
     private static Cutover webhook(Random random) {

@@ -60,6 +60,7 @@ public final class TargetBuilder {
                 access,
                 like.clients(),
                 keyspaces,
-                mirrorWorkers);
+                mirrorWorkers,
+                Provisioning.DEFAULT);
     }
 }

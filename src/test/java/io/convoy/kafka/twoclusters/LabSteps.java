@@ -46,7 +46,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
         ProvisionNodes step = apply(word, ProvisionNodes.class);
         LabProvisioner provisioner = TestLab.provisioner();
         List<NodeOrder> orders = step.nodes().stream()
-                .map(node -> NodeOrder.of(cluster.name(), with(further, step), node))
+                .map(node -> NodeOrder.of(cluster, with(further, step), node))
                 .toList();
         orders.forEach(provisioner::provide);
         orders.forEach(order -> await().atMost(Duration.ofMinutes(3))
@@ -59,7 +59,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
             ProvisionNodes step,
             PlannedNode node,
             Map<String, String> further) {
-        NodeOrder order = NodeOrder.of(cluster.name(), with(further, step), node);
+        NodeOrder order = NodeOrder.of(cluster, with(further, step), node);
         LabProvisioner provisioner = TestLab.provisioner();
         return await().atMost(Duration.ofMinutes(3)).until(() -> provisioner.provide(order), wanted::isInstance);
     }
@@ -71,7 +71,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
     }
 
     public void discard(ProvisionNodes step, PlannedNode node) {
-        discard(NodeOrder.of(cluster.name(), step, node));
+        discard(NodeOrder.of(cluster, step, node));
     }
 
     private static void discard(NodeOrder order) {
@@ -83,6 +83,6 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
     /** Carries out a step of kind {@link RetireNodes}. */
     public void retire(String word) {
         RetireNodes step = apply(word, RetireNodes.class);
-        step.nodes().forEach(node -> discard(NodeOrder.of(cluster.name(), step, node)));
+        step.nodes().forEach(node -> discard(NodeOrder.of(cluster, step, node)));
     }
 }

@@ -44,8 +44,7 @@ class MirrorKeeperTest {
             assertThat(order.placement().datacenter()).isEqualTo(planned.datacenter());
             assertThat(order.version()).isEqualTo(planned.version());
             assertThat(order.settings())
-                    .isEqualTo(NodeOrder.of(
-                                    cluster.name(), planned, planned.nodes().get(0))
+                    .isEqualTo(NodeOrder.of(cluster, planned, planned.nodes().get(0))
                             .settings());
         });
     }
@@ -117,7 +116,7 @@ class MirrorKeeperTest {
     }
 
     private static MirrorKeeper keeper(Recorder recorder, Optional<MirrorFailure> failure) {
-        return new MirrorKeeper(() -> recorder, any -> failure, Duration.ofMinutes(2));
+        return new MirrorKeeper(any -> recorder, any -> failure, Duration.ofMinutes(2));
     }
 
     private record Recorder(ProvisionState state, List<NodeOrder> orders, List<NodeOrder> stopped)

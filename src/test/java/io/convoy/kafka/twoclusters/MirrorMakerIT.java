@@ -293,7 +293,7 @@ class MirrorMakerIT {
     private static MirrorKeeper keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorKeeper(
-                () -> provisioner, cluster -> MirrorKeeper.failure(cluster, rig.links()), Duration.ofSeconds(20));
+                any -> provisioner, cluster -> MirrorKeeper.failure(cluster, rig.links()), Duration.ofSeconds(20));
     }
 
     private static LabNode node() {

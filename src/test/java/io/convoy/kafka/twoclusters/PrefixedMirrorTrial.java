@@ -127,7 +127,7 @@ class PrefixedMirrorTrial {
     private static MirrorKeeper keeper() {
         LabProvisioner provisioner = TestLab.provisioner();
         return new MirrorKeeper(
-                () -> provisioner, cluster -> MirrorKeeper.failure(cluster, rig.links()), Duration.ofSeconds(20));
+                any -> provisioner, cluster -> MirrorKeeper.failure(cluster, rig.links()), Duration.ofSeconds(20));
     }
 
     private static void send() {

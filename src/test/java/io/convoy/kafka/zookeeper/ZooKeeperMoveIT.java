@@ -315,7 +315,7 @@ class ZooKeeperMoveIT {
     /** Of a Convoy that has just been started. */
     private static ForkMetadataHandler fork() {
         LabProvisioner provisioner = TestLab.provisioner();
-        return new ForkMetadataHandler(() -> provisioner, rig.links());
+        return new ForkMetadataHandler(any -> provisioner, rig.links());
     }
 
     private static long stopped() {

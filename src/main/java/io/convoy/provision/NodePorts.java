@@ -1,0 +1,126 @@
+package io.convoy.provision;
+
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.Target;
+import io.convoy.plan.model.PlannedNode;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the ports of a node. Its settings take precedence over the inventory's endpoints, and these over the software's defaults. */
+public final class NodePorts {
+
+    public static final String CQL = "cql";
+    public static final String STORAGE = "storage";
+    public static final String JMX = "jmx";
+
+    /** ZooKeeper's client port, or the port of a broker whose listeners are not known by name. */
+    public static final String CLIENT = "client";
+
+    public static final String QUORUM = "quorum";
+    public static final String ELECTION = "election";
+
+    private static final Pattern LISTENER = Pattern.compile("\\s*([A-Za-z0-9_-]+)://.*:(\\d{1,5})\\s*");
+
+    /** {@code host:quorum:election[:role][;[host:]client]}. */
+    private static final Pattern MEMBER =
+            Pattern.compile("(?:\\[.*?]|[^:]*):(\\d{1,5}):(\\d{1,5})(?::\\w+)?(?:;(?:.*:)?(\\d{1,5}))?");
+
+    private NodePorts() {}
+
+    static Map<String, Integer> fromSettings(String software, Map<String, String> settings) {
+        return overlay(defaults(software), configured(software, settings));
+    }
+
+    static Map<String, Integer> fromInventory(Cluster cluster, String software, PlannedNode node) {
+        Map<String, Integer> ports = new TreeMap<>(defaults(software));
+        if (software.equals("zookeeper")) {
+            Stream<Endpoint> present =
+                    cluster.match(any -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata).stream()
+                            .flatMap(metadata -> metadata.servers().stream());
+            Stream<Endpoint> planned = cluster.target().stream().flatMap(target -> target.zookeeperServers().stream());
+            portOf(node, Stream.concat(present, planned).toList()).ifPresent(port -> ports.put(CLIENT, port));
+        } else if (software.equals(cluster.kind().word())) {
+            List<Endpoint> endpoints = Stream.concat(
+                            cluster.access().stream(), cluster.target().flatMap(Target::access).stream())
+                    .flatMap(access -> access.contactPoints().stream())
+                    .toList();
+            portOf(node, endpoints).ifPresent(port -> ports.put(cluster.kind() == Kind.KAFKA ? CLIENT : CQL, port));
+            cluster.access().flatMap(Access::jmx).ifPresent(jmx -> ports.put(JMX, jmx.port()));
+        }
+        return ports;
+    }
+
+    /** The ports that these settings name explicitly. */
+    public static Map<String, Integer> configured(String software, Map<String, String> settings) {
+        Map<String, Integer> ports = new TreeMap<>();
+        switch (software) {
+            case "cassandra" -> {
+                put(ports, CQL, settings.get("native_transport_port"));
+                put(ports, STORAGE, settings.get("storage_port"));
+            }
+            case "zookeeper" -> {
+                put(ports, CLIENT, settings.get("clientPort"));
+                Matcher own = MEMBER.matcher(settings.getOrDefault("server." + settings.get(NodeOrder.NUMBER), ""));
+                if (own.matches()) {
+                    put(ports, QUORUM, own.group(1));
+                    put(ports, ELECTION, own.group(2));
+                    put(ports, CLIENT, own.group(3));
+                }
+            }
+            default ->
+                Arrays.stream(settings.getOrDefault("listeners", "").split(",", -1))
+                        .map(LISTENER::matcher)
+                        .filter(Matcher::matches)
+                        .forEach(listener -> put(ports, listener.group(1), listener.group(2)));
+        }
+        return ports;
+    }
+
+    /** Named listeners replace the guess at a single client port. */
+    static Map<String, Integer> overlay(Map<String, Integer> assumed, Map<String, Integer> known) {
+        Map<String, Integer> ports = new TreeMap<>(assumed);
+        if (!Set.of(CQL, STORAGE, JMX, QUORUM, ELECTION).containsAll(known.keySet())) {
+            ports.remove(CLIENT);
+        }
+        ports.putAll(known);
+        return ports;
+    }
+
+    private static Map<String, Integer> defaults(String software) {
+        return switch (software) {
+            case "cassandra" -> Map.of(CQL, 9042);
+            case "kafka" -> Map.of(CLIENT, 9092);
+            case "zookeeper" -> Map.of(CLIENT, 2181);
+            case "mirror-maker" -> Map.of(CLIENT, 8083);
+            default -> Map.of();
+        };
+    }
+
+    /** The port of the node's own endpoint, or else the port of the first endpoint. */
+    private static Optional<Integer> portOf(PlannedNode node, List<Endpoint> endpoints) {
+        return endpoints.stream()
+                .filter(endpoint -> node.address().equals(Optional.of(endpoint.host())))
+                .findFirst()
+                .or(() -> endpoints.stream().findFirst())
+                .map(Endpoint::port);
+    }
+
+    private static void put(Map<String, Integer> ports, String name, @Nullable String port) {
+        if (port != null && port.strip().matches("\\d{1,5}")) {
+            ports.put(name, Integer.valueOf(port.strip()));
+        }
+    }
+}

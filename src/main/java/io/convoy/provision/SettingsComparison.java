@@ -1,0 +1,115 @@
+package io.convoy.provision;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Provisioning;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The differences between the effective settings of new nodes and those that the source and the plan call for.
+ *
+ * <p>An engine reads the nodes, decides which keys are critical and records what it finds here. A critical difference loses data, opens
+ * access or breaks clients, and stops the run. The values of secret settings are never recorded.
+ */
+public final class SettingsComparison {
+
+    private static final Duration CHECK_AGAIN = Duration.ofSeconds(5);
+
+    /** Keeps a message readable when every node of a large cluster differs in many keys. */
+    private static final int MOST_LISTED = 40;
+
+    private record Mismatch(String key, String expected, String actual) {}
+
+    private final Map<Mismatch, Set<String>> critical = new LinkedHashMap<>();
+    private final Map<Mismatch, Set<String>> other = new LinkedHashMap<>();
+    private final Map<String, Set<String>> notChecked = new LinkedHashMap<>();
+    private final Map<String, String> deliberate = new TreeMap<>();
+    private final Set<String> nodes = new LinkedHashSet<>();
+    private final Set<String> keys = new HashSet<>();
+
+    /** Compares one setting of one node. The caller has normalised both values; an empty one means that the key is not set. */
+    public void compare(
+            String node, String key, Optional<String> expected, Optional<String> actual, boolean isCritical) {
+        if (Provisioning.isSecret(key)
+                || expected.filter(Provisioning::hasSecretReference).isPresent()) {
+            notChecked(node, key + ", which is secret");
+            return;
+        }
+        nodes.add(node);
+        keys.add(key);
+        if (!expected.equals(actual)) {
+            (isCritical ? critical : other)
+                    .computeIfAbsent(new Mismatch(key, show(expected), show(actual)), unused -> new LinkedHashSet<>())
+                    .add(node);
+        }
+    }
+
+    /** Records what could not be read on a node, with the reason. */
+    public void notChecked(String node, String what) {
+        notChecked.computeIfAbsent(what, unused -> new LinkedHashSet<>()).add(node);
+    }
+
+    /** Records that {@code target.settings} makes a key differ from the source. */
+    public void deliberate(String key, String value) {
+        deliberate.put(key, value);
+    }
+
+    public boolean hasCriticalDifferences() {
+        return !critical.isEmpty();
+    }
+
+    /** Blocked while there is a critical difference; otherwise done, with {@link #evidence}. */
+    public Outcome outcome() {
+        if (!hasCriticalDifferences()) {
+            return new Outcome.Done(evidence());
+        }
+        return new Outcome.Blocked(
+                "New nodes have settings that would lose data, open access or break clients: "
+                        + String.join("; ", describe(critical))
+                        + ". Correct the settings and restart these nodes; the run then continues. If a difference is"
+                        + " deliberate, roll back, put it into target.settings and plan again",
+                CHECK_AGAIN);
+    }
+
+    /** What was compared, what differs and what was not checked. */
+    public List<String> evidence() {
+        List<String> lines = new ArrayList<>();
+        if (!nodes.isEmpty()) {
+            lines.add("Compared " + Counted.of(keys.size(), "setting") + " on " + String.join(", ", nodes) + ": "
+                    + (critical.isEmpty()
+                            ? "no critical difference"
+                            : Counted.of(critical.size(), "critical difference")));
+        }
+        describe(critical).forEach(line -> lines.add("Critical difference: " + line));
+        describe(other).forEach(line -> lines.add("Other difference: " + line));
+        deliberate.forEach((key, value) -> lines.add("Chosen in target.settings: " + key + " is " + value));
+        notChecked.forEach((what, where) -> lines.add("Not checked on " + String.join(", ", where) + ": " + what));
+        return lines;
+    }
+
+    private static List<String> describe(Map<Mismatch, Set<String>> mismatches) {
+        List<String> lines = new ArrayList<>();
+        mismatches.entrySet().stream().limit(MOST_LISTED).forEach(entry -> {
+            Mismatch mismatch = entry.getKey();
+            lines.add(String.join(", ", entry.getValue()) + ": " + mismatch.key() + " is " + mismatch.actual()
+                    + ", expected " + mismatch.expected());
+        });
+        if (mismatches.size() > MOST_LISTED) {
+            lines.add("and " + (mismatches.size() - MOST_LISTED) + " more");
+        }
+        return lines;
+    }
+
+    private static String show(Optional<String> value) {
+        return value.map(text -> text.isEmpty() ? "empty" : text).orElse("not set");
+    }
+}

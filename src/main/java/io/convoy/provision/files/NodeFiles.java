@@ -1,0 +1,26 @@
+package io.convoy.provision.files;
+
+import io.convoy.provision.NodeOrder;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The configuration files with which a stock server starts as its order says. */
+public final class NodeFiles {
+
+    private NodeFiles() {}
+
+    /** The text of each file, by its name; none for an order that only stops or deletes a node. */
+    public static Map<String, String> of(NodeOrder order) {
+        if (Set.of(NodeOrder.NUMBER).containsAll(order.settings().keySet())) {
+            return Map.of();
+        }
+        return new TreeMap<>(
+                switch (order.software()) {
+                    case "cassandra" -> CassandraFiles.of(order);
+                    case "kafka", "mirror-maker" -> KafkaFiles.of(order);
+                    case "zookeeper" -> ZooKeeperFiles.of(order);
+                    default -> Map.<String, String>of();
+                });
+    }
+}
