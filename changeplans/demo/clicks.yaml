@@ -10,6 +10,10 @@ findings:
     message: With today's data each new broker will hold up to 1GiB of replicas.
     remedy: Give them disks with room to grow. Convoy checks their free space before and while partitions move.
   - severity: NOTE
+    subject: metadata
+    message: "Not checked, because the old ZooKeeper servers do not answer the command conf: tickTime, initLimit, syncLimit, maxClientCnxns, minSessionTimeout, maxSessionTimeout. The new servers get ZooKeeper's usual values."
+    remedy: "If the old servers have other values, copy them to target.settings as zoo.cfg/tickTime and so on, or add conf to their 4lw.commands.whitelist."
+  - severity: NOTE
     subject: leaders
     message: "The active controller elects preferred leaders by itself every 300 s, up to 1000 at once (auto.leader.rebalance.enable). While partitions move, it may elect leaders on new brokers before Convoy does so one by one, and many producers wait at the same time."
     remedy: "To avoid this, set auto.leader.rebalance.enable=false on the old controllers and restart them one by one before the move. Kafka cannot change it while they run. New brokers take the setting over as it is."
@@ -98,11 +102,17 @@ steps:
           address: 127.31.3.3
           number: 4
       settings:
+        "4lw.commands.whitelist": "conf,mntr,srvr"
+        admin.enableServer: "false"
+        initLimit: "10"
         peerType: observer
         server.1: 127.31.9.1:2888:3888:participant;127.31.9.1:2181
         server.2: 127.31.3.1:2888:3888:observer;127.31.3.1:2181
         server.3: 127.31.3.2:2888:3888:observer;127.31.3.2:2181
         server.4: 127.31.3.3:2888:3888:observer;127.31.3.3:2181
+        standaloneEnabled: "false"
+        syncLimit: "5"
+        tickTime: "2000"
     undo:
       step:
         step: retire-nodes
@@ -144,9 +154,21 @@ steps:
           endpoint: 127.31.3.3:2181
       voters:
         - 127.31.9.1:2181
+      settings:
+        "4lw.commands.whitelist": "conf,mntr,srvr"
+        admin.enableServer: "false"
+        initLimit: "10"
+        peerType: observer
+        server.1: 127.31.9.1:2888:3888:participant;127.31.9.1:2181
+        server.2: 127.31.3.1:2888:3888:observer;127.31.3.1:2181
+        server.3: 127.31.3.2:2888:3888:observer;127.31.3.2:2181
+        server.4: 127.31.3.3:2888:3888:observer;127.31.3.3:2181
+        standaloneEnabled: "false"
+        syncLimit: "5"
+        tickTime: "2000"
     undo:
       why: This step changes nothing.
-    why: A broker that starts with a lagging server would see outdated metadata.
+    why: "A broker that starts with a lagging server would see outdated metadata. Convoy also compares the servers' effective settings with the plan, while a correction is still cheap."
     expected: PT1M
     limit: PT15M
   - id: 040-provision-kafka_new
@@ -379,9 +401,15 @@ steps:
           node: zookeeper-4
           endpoint: 127.31.3.3:2181
       settings:
+        "4lw.commands.whitelist": "conf,mntr,srvr"
+        admin.enableServer: "false"
+        initLimit: "10"
         server.2: 127.31.3.1:2888:3888:participant;127.31.3.1:2181
         server.3: 127.31.3.2:2888:3888:participant;127.31.3.2:2181
         server.4: 127.31.3.3:2888:3888:participant;127.31.3.3:2181
+        standaloneEnabled: "false"
+        syncLimit: "5"
+        tickTime: "2000"
       connect: "127.31.3.1:2181,127.31.3.2:2181,127.31.3.3:2181/clicks"
       brokers:
         - 4
@@ -389,7 +417,7 @@ steps:
         - 6
     undo:
       why: The point of no return has been passed.
-    why: "All observers stop, the first one last and after it has caught up, and start again as an ensemble without the old servers. The old ensemble is not touched: it stays for views."
+    why: "The observers restart as an ensemble without the old servers. The first one serves the brokers until the others are ready, so the brokers lose ZooKeeper only during its restart. The old ensemble is not touched: it stays for views."
     expected: PT1M
     limit: PT15M
   - id: 140-clean-zookeeper

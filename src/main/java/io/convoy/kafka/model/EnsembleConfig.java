@@ -1,7 +1,9 @@
 package io.convoy.kafka.model;
 
+import io.convoy.inventory.model.Endpoint;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -23,7 +25,9 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
     private static final String PREFIX = "server.";
     private static final String VERSION = "version=";
     private static final Pattern WEIGHED = Pattern.compile("(?m)^(group|weight)\\.");
-    private static final Pattern PORTS = Pattern.compile("[^:]+:(\\d+):(\\d+).*");
+    private static final Pattern PORTS = Pattern.compile("(?:\\[[^]]+]|[^:]+):(\\d+):(\\d+).*");
+    private static final Pattern HOST = Pattern.compile("^(?:\\[[^]]+]|[^:]+)");
+    private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|\\[[0:]+]");
     private static final int HEXADECIMAL = 16;
     private static final int USUAL_QUORUM_PORT = 2888;
     private static final int USUAL_ELECTION_PORT = 3888;
@@ -66,19 +70,55 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
         return settings;
     }
 
-    /** The line of one more server, with the ports of those that are there. */
-    public Map.Entry<String, String> line(int id, String host, int clientPort, String role) {
+    /** The host of a server's quorum and election ports, as it is written; an IPv6 address is in brackets. */
+    public String hostOf(int id) {
+        Matcher host = HOST.matcher(servers.getOrDefault(id, ""));
+        return host.find() ? host.group() : "";
+    }
+
+    /** The servers that are written as {@code 0.0.0.0} or {@code [::]}, an address at which no other server can reach them. */
+    public List<Integer> wildcards() {
+        return servers.keySet().stream()
+                .filter(id -> WILDCARD.matcher(hostOf(id)).matches())
+                .toList();
+    }
+
+    /**
+     * Replaces the wildcard address by which a server names itself in its own configuration. With several wildcards it is unknown
+     * which one is the server's own, and none is replaced.
+     *
+     * @param reporter the server that reported this configuration
+     */
+    public EnsembleConfig withAddressOf(Endpoint reporter) {
+        List<Integer> wildcards = wildcards();
+        if (wildcards.size() != 1) {
+            return this;
+        }
+        int id = wildcards.get(0);
+        SortedMap<Integer, String> replaced = new TreeMap<>(servers);
+        replaced.computeIfPresent(
+                id,
+                (unused, line) ->
+                        bracketed(reporter.host()) + line.substring(hostOf(id).length()));
+        return new EnsembleConfig(replaced, version, isWeighed);
+    }
+
+    /** The line of one more server, with the quorum and election ports of the first existing one. */
+    public Map.Entry<String, String> line(int id, Endpoint server, String role) {
         Matcher ports = PORTS.matcher(servers.isEmpty() ? "" : servers.get(servers.firstKey()));
         boolean known = ports.matches();
         return Map.entry(
                 PREFIX + id,
-                "%s:%s:%s:%s;%s:%d"
+                "%s:%s:%s:%s;%s"
                         .formatted(
-                                host,
+                                bracketed(server.host()),
                                 known ? ports.group(1) : USUAL_QUORUM_PORT,
                                 known ? ports.group(2) : USUAL_ELECTION_PORT,
                                 role,
-                                host,
-                                clientPort));
+                                server));
+    }
+
+    private static String bracketed(String host) {
+        return host.contains(":") ? "[" + host + "]" : host;
     }
 }

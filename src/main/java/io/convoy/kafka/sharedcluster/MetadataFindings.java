@@ -32,8 +32,11 @@ final class MetadataFindings {
                     .toList();
         }
         return move.zookeeper()
-                .map(servers -> Stream.concat(
-                                ofZooKeeper(servers).stream(), ZooKeeperSecurity.of(move.inherited(), servers).stream())
+                .map(servers -> Stream.of(
+                                ofZooKeeper(servers),
+                                EnsembleFindings.of(move, servers),
+                                ZooKeeperSecurity.of(move.inherited(), servers))
+                        .flatMap(List::stream)
                         .toList())
                 .orElseGet(
                         () -> List.of(

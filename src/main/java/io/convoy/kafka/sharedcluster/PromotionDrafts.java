@@ -32,7 +32,7 @@ final class PromotionDrafts {
                         "promote-zookeeper",
                         "Move the ZooKeeper votes to the servers of " + target,
                         new PromoteMetadata(
-                                servers.servers(), servers.alone(), leaving, servers.connect(), move.destinationIds()),
+                                servers.servers(), servers.voters(), leaving, servers.connect(), move.destinationIds()),
                         PER_NODE.multipliedBy(servers.servers().size() + leaving.size()))
                 .because("Only this cluster uses the ensemble, and Convoy may reconfigure it. So it stays one ensemble,"
                         + " nothing is stopped and no data has to be deleted. One vote changes at a"
@@ -55,8 +55,7 @@ final class PromotionDrafts {
                                         .map(server -> node(server, source))
                                         .toList()),
                         PER_NODE)
-                .because("They have no vote and no client. While they run, they follow the leader and hold a copy of"
-                        + " all data.")
+                .because("They have no vote. While they run, they follow the leader and hold a copy of" + " all data.")
                 .notUndone(PASSED);
     }
 

@@ -10,6 +10,7 @@ import io.convoy.plan.model.KafkaStep.JoinObservers;
 import io.convoy.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** How metadata in ZooKeeper moves: servers observe it, and part with it when all brokers are theirs. Pure. */
 final class ZooKeeperDrafts {
@@ -48,9 +49,12 @@ final class ZooKeeperDrafts {
                         "provision",
                         "join-zookeeper",
                         "Wait until the ZooKeeper servers of " + target + " have caught up",
-                        new JoinObservers(target, servers.servers(), servers.sourceNames()),
+                        new JoinObservers(
+                                target, servers.servers(), servers.sourceNames(), Optional.of(servers.observing())),
                         PER_NODE)
-                .because("A broker that starts with a lagging server would see outdated metadata.")
+                .because(
+                        "A broker that starts with a lagging server would see outdated metadata. Convoy also compares the"
+                                + " servers' effective settings with the plan, while a correction is still cheap.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -79,8 +83,9 @@ final class ZooKeeperDrafts {
     }
 
     private static String whyFork(MetadataServers servers) {
-        String why = "All observers stop, the first one last and after it has caught up, and start again as an ensemble"
-                + " without the old servers.";
+        String why =
+                "The observers restart as an ensemble without the old servers. The first one serves the brokers until"
+                        + " the others are ready, so the brokers lose ZooKeeper only during its restart.";
         return servers.source().sharedWith().isEmpty()
                 ? why
                         + " The old ensemble is not touched and can be switched off afterwards. Convoy does not move"

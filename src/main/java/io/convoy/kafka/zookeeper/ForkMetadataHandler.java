@@ -11,21 +11,22 @@ import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.zookeeper.EnsembleFork.Member;
 import io.convoy.kafka.zookeeper.EnsembleFork.Next;
 import io.convoy.kafka.zookeeper.EnsembleFork.Running;
-import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.KafkaStep.ForkMetadata;
-import io.convoy.plan.model.PlannedNode;
 import io.convoy.plan.model.PlannedServer;
-import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
 import io.convoy.provision.Provisioners;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Carries out {@link EnsembleFork}, one stop or start at a time, once no broker needs the other ensemble any more. */
 @Singleton
@@ -34,10 +35,32 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     private static final Duration SOON = Duration.ofMillis(300);
     private static final Duration LATER = Duration.ofSeconds(5);
 
-    /** The servers, by their ids, that have left the old ensemble and were started again. */
-    record Restarted(Set<Integer> servers) {}
+    /** An election takes about a second, and loading a large snapshot some more. */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Function<Cluster, Provisioner> provisioner;
+    /**
+     * How far the fork has come.
+     *
+     * @param servers ids of the servers whose start with the new configuration has been ordered
+     * @param restarting id of the anchor once the operator was told to restart it, which may happen between two polls
+     * @param electingSince since when running servers have had no leader
+     */
+    record Restarted(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
+
+        private static final Restarted NONE = new Restarted(Set.of(), Optional.empty(), Optional.empty());
+
+        private Restarted with(PlannedServer server) {
+            Set<Integer> all = new TreeSet<>(servers);
+            all.add(server.id());
+            return new Restarted(all, restarting, electingSince);
+        }
+
+        private Restarted withElectingSince(Optional<Instant> since) {
+            return new Restarted(servers, restarting, since);
+        }
+    }
+
+    private final Function<Cluster, Provisioner> provisioners;
     private final KafkaConnections links;
 
     @Inject
@@ -45,8 +68,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         this(provisioners::of, links);
     }
 
-    ForkMetadataHandler(Function<Cluster, Provisioner> provisioner, KafkaConnections links) {
-        this.provisioner = provisioner;
+    ForkMetadataHandler(Function<Cluster, Provisioner> provisioners, KafkaConnections links) {
+        this.provisioners = provisioners;
         this.links = links;
     }
 
@@ -62,55 +85,85 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     @Override
     public Outcome advance(ForkMetadata step, StepContext context, StepMemory<Restarted> memory) {
-        Provisioner chosen = provisioner.apply(context.cluster());
-        EnsembleFork course = new EnsembleFork(
-                step.servers().stream()
-                        .map(server -> new Member(server, running(server, chosen.look(order(step, server, context)))))
-                        .toList(),
-                memory.known().map(Restarted::servers).orElse(Set.of()));
-        if (course.canStillWait()) {
+        Provisioner provisioner = provisioners.apply(context.cluster());
+        Restarted known = memory.known().orElse(Restarted.NONE);
+        List<Member> members = new ArrayList<>();
+        for (PlannedServer server : step.servers()) {
+            ProvisionState state = provisioner.look(ForkOrders.orderOf(context.cluster(), step, server));
+            Member member = new Member(
+                    server, observe(step, server, state, known.servers().contains(server.id())));
+            members.add(member);
+            if (known.restarting().equals(Optional.of(server.id())) && !member.is(Running.OBSERVES)) {
+                known = known.with(server);
+            }
+        }
+        EnsembleFork fork = new EnsembleFork(members, known.servers());
+        if (fork.canStillWait()) {
             Optional<String> objection =
                     new BrokersAtHome(step.brokers(), step.connect()).objection(links.to(context.cluster()));
             if (objection.isPresent()) {
                 return new Outcome.Blocked(objection.get(), LATER);
             }
         }
+        Next next = fork.next();
+        memory.keep(known.withElectingSince(
+                next instanceof Next.AwaitLeader
+                        ? known.electingSince().or(() -> Optional.of(context.now()))
+                        : Optional.empty()));
         try {
-            return act(course, step, context, chosen, memory);
+            return act(next, step, context, provisioner, memory);
         } catch (UnreachableKafkaException e) {
-            // Until the new ensemble has a leader, brokers answer nobody: that is no failure.
+            // Until the new ensemble has a leader, brokers may not answer: that is no failure.
             return Outcome.waiting(String.valueOf(e.getMessage()), SOON);
         }
     }
 
     private Outcome act(
-            EnsembleFork course,
-            ForkMetadata step,
-            StepContext context,
-            Provisioner chosen,
-            StepMemory<Restarted> memory) {
-        Next next = course.next();
+            Next next, ForkMetadata step, StepContext context, Provisioner provisioner, StepMemory<Restarted> memory) {
+        ForkInstructions instructions = new ForkInstructions(step, context);
+        Restarted known = memory.known().orElseThrow();
         if (next instanceof Next.Stop stop) {
-            if (stop.catchUpFirst()) {
-                MetadataTree.catchUp(stop.server().at());
+            ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
+            return state instanceof ProvisionState.ActionRequired action
+                    ? instructions.stop(stop.server(), action.instruction())
+                    : report("Stopping", stop.server(), state);
+        }
+        if (next instanceof Next.StopAnchor stop) {
+            MetadataTree.catchUp(stop.server().at());
+            ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
+            if (state instanceof ProvisionState.ActionRequired) {
+                memory.keep(
+                        new Restarted(known.servers(), Optional.of(stop.server().id()), Optional.empty()));
+                return instructions.restartAnchor(stop.server());
             }
-            chosen.stop(order(step, stop.server(), context));
-            return Outcome.waiting("Stops server " + stop.server().endpoint(), SOON);
+            return report("Stopping", stop.server(), state);
         }
         if (next instanceof Next.Start start) {
-            ProvisionState state = chosen.provide(order(step, start.server(), context));
-            String detail = state instanceof ProvisionState.Failed failed
-                    ? failed.reason()
-                    : "Starts server " + start.server().endpoint();
-            memory.keep(new Restarted(course.restartedWith(start.server())));
-            return Outcome.waiting(detail, SOON);
+            ProvisionState state = provisioner.reconfigure(ForkOrders.orderOf(context.cluster(), step, start.server()));
+            memory.keep(known.with(start.server()));
+            return state instanceof ProvisionState.ActionRequired action
+                    ? instructions.start(start.server(), action.instruction())
+                    : report("Starting", start.server(), state);
         }
-        if (next instanceof Next.Refuse refuse) {
-            return new Outcome.Blocked(refuse.reason(), LATER);
+        if (next instanceof Next.Correct correct) {
+            return instructions.correct(correct.servers());
         }
-        return next instanceof Next.Wait wait
-                ? Outcome.waiting(wait.reason(), SOON)
+        if (next instanceof Next.AwaitLeader election) {
+            Duration waited = Duration.between(known.electingSince().orElseThrow(), context.now());
+            return waited.compareTo(ELECTION_TIMEOUT) < 0
+                    ? Outcome.waiting("Waiting for the new servers to find their leader", SOON)
+                    : instructions.noLeader(election.servers(), ELECTION_TIMEOUT);
+        }
+        return next instanceof Next.Refuse refuse
+                ? new Outcome.Blocked(refuse.reason(), LATER)
                 : whenBrokersAreBack(step, links.to(context.cluster()));
+    }
+
+    private static Outcome report(String action, PlannedServer server, ProvisionState state) {
+        String doing = action + " ZooKeeper server " + server.endpoint();
+        return state instanceof ProvisionState.Failed failed
+                ? new Outcome.Blocked(doing + " failed: " + failed.reason(), LATER)
+                : Outcome.waiting(doing, SOON);
     }
 
     private static Outcome whenBrokersAreBack(ForkMetadata step, LiveCluster live) {
@@ -128,28 +181,26 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                 : Outcome.waiting("Brokers " + missing + " have not come back yet", SOON);
     }
 
-    private static Running running(PlannedServer server, ProvisionState state) {
+    /** A server whose start was ordered counts as stopped until it answers, so that the anchor is not stopped too early. */
+    private static Running observe(ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
         if (state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent) {
             return Running.STOPPED;
         }
         return switch (FourLetterCommands.state(server.at()).condition()) {
             case OBSERVER -> Running.OBSERVES;
-            case LEADER, FOLLOWER -> Running.VOTES;
-            case SILENT, LOOKING, STANDALONE -> Running.LOOKS;
+            case LEADER, FOLLOWER -> hasOtherMembers(step, server) ? Running.MISCONFIGURED : Running.VOTES;
+            case STANDALONE -> Running.MISCONFIGURED;
+            case SILENT -> isRestarted ? Running.STOPPED : Running.LOOKS;
+            case LOOKING -> Running.LOOKS;
         };
     }
 
-    private static NodeOrder order(ForkMetadata step, PlannedServer server, StepContext context) {
-        PlannedNode node = new PlannedNode(
-                server.node(),
-                step.datacenter(),
-                Optional.of(server.at().host()),
-                Optional.empty(),
-                Optional.of(server.id()));
-        return NodeOrder.of(
-                context.cluster(),
-                new ProvisionNodes(
-                        step.datacenter(), MetadataServers.SOFTWARE, step.version(), List.of(node), step.settings()),
-                node);
+    /** False where the server does not answer {@code conf}; the next step then refuses to delete anything. */
+    private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
+        Set<Integer> members =
+                FourLetterCommands.membership(server.at()).servers().keySet();
+        return !members.isEmpty()
+                && !members.equals(
+                        step.servers().stream().map(PlannedServer::id).collect(Collectors.toSet()));
     }
 }

@@ -1,12 +1,14 @@
 package io.convoy.kafka.zookeeper;
 
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.ServerState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -54,28 +56,51 @@ final class FourLetterCommands {
         }
     }
 
-    /** Its number; empty where it does not answer that. */
-    static OptionalInt number(Endpoint server) {
+    /** Its effective settings, for example {@code tickTime}; empty where it does not answer {@code conf}. */
+    static Map<String, String> settings(Endpoint server) {
         try {
-            return Optional.ofNullable(
-                            ServerState.values(ask(server, "conf"), "=").get("serverId"))
-                    .map(Integer::valueOf)
-                    .map(OptionalInt::of)
-                    .orElseGet(OptionalInt::empty);
+            return ServerState.values(ask(server, "conf"), "=");
         } catch (IOException e) {
-            return OptionalInt.empty();
+            return Map.of();
         }
     }
 
-    /** The addresses of clients with a session that is connected to it; none where it does not answer that. */
-    static SortedSet<String> clients(Endpoint server) {
+    /** Its number; empty where it does not answer that. */
+    static OptionalInt number(Endpoint server) {
+        String id = settings(server).get("serverId");
+        return id == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(id));
+    }
+
+    /** The addresses of the clients that have a session on it; empty, which means unknown, where it does not answer {@code cons}. */
+    static Optional<SortedSet<String>> clients(Endpoint server) {
         try {
-            return SESSION.matcher(ask(server, "cons"))
-                    .results()
-                    .map(session -> session.group(1))
-                    .collect(Collectors.toCollection(TreeSet::new));
+            return parseClients(ask(server, "cons"));
         } catch (IOException e) {
-            return new TreeSet<>();
+            return Optional.empty();
+        }
+    }
+
+    /** A real answer lists at least the connection that asked; a refusal is a sentence. */
+    static Optional<SortedSet<String>> parseClients(String answer) {
+        return answer.startsWith(" /")
+                ? Optional.of(SESSION.matcher(answer)
+                        .results()
+                        .map(session -> session.group(1))
+                        .collect(Collectors.toCollection(TreeSet::new)))
+                : Optional.empty();
+    }
+
+    /** Those of the commands that the server's whitelist allows. */
+    static List<String> allowed(Endpoint server, List<String> commands) {
+        return commands.stream().filter(command -> isAllowed(server, command)).toList();
+    }
+
+    private static boolean isAllowed(Endpoint server, String command) {
+        try {
+            return !ask(server, command).contains("not in the whitelist");
+        } catch (IOException e) {
+            throw new UnreachableKafkaException(
+                    "ZooKeeper at " + server + " does not answer the command " + command, e);
         }
     }
 

@@ -3,16 +3,19 @@ package io.convoy.kafka.zookeeper;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Endpoint;
-import io.convoy.kafka.model.EnsembleConfig;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.model.ServerState.Condition;
 import io.convoy.plan.model.KafkaStep.JoinObservers;
 import io.convoy.plan.model.PlannedServer;
+import io.convoy.provision.SettingsComparison;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Waits until ZooKeeper servers observe the cluster's ensemble and have caught up with it. */
+/** Waits until ZooKeeper servers observe the cluster's ensemble and have caught up with it, and checks their settings. */
 @Singleton
 class JoinObserversHandler implements StatelessHandler<JoinObservers> {
 
@@ -25,28 +28,39 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
 
     @Override
     public Outcome advance(JoinObservers step, StepContext context) {
-        List<Endpoint> servers = step.servers().stream().map(PlannedServer::at).toList();
-        List<Endpoint> missing = step.servers().stream()
-                .filter(server -> !learns(server))
-                .map(PlannedServer::at)
+        Map<PlannedServer, Condition> conditions = new LinkedHashMap<>();
+        step.servers()
+                .forEach(server -> conditions.put(
+                        server, FourLetterCommands.state(server.at()).condition()));
+        List<String> missing = conditions.entrySet().stream()
+                .filter(entry -> entry.getValue() == Condition.SILENT || entry.getValue() == Condition.LOOKING)
+                .map(entry -> entry.getKey().endpoint())
                 .toList();
         if (!missing.isEmpty()) {
             return Outcome.waiting(
-                    missing.size() + " of " + servers.size() + " servers do not observe the ensemble yet, "
-                            + missing.get(0) + " among them",
+                    missing.size() + " of " + conditions.size() + " servers do not observe the ensemble yet, "
+                            + missing.get(0)
+                            + " among them. If this lasts, check that they reach the quorum and election"
+                            + " ports of the old servers",
                     SOON);
         }
-        servers.forEach(MetadataTree::catchUp);
-        return Outcome.done(
-                "All " + servers.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "
+        SettingsComparison comparison = new SettingsComparison();
+        conditions.forEach((server, condition) -> new ObserverCheck(
+                        server,
+                        condition,
+                        FourLetterCommands.allowed(server.at(), ServerSettings.COMMANDS),
+                        FourLetterCommands.settings(server.at()))
+                .addTo(comparison, step.settings().orElse(Map.of())));
+        if (comparison.hasCriticalDifferences()) {
+            return comparison.outcome();
+        }
+        Provisioning.of(context.cluster()).zooKeeperSettings().forEach(comparison::deliberate);
+        step.servers().forEach(server -> MetadataTree.catchUp(server.at()));
+        List<String> evidence = new ArrayList<>();
+        evidence.add(
+                "All " + conditions.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "
                         + String.join(", ", step.voters()) + " and have caught up with its leader");
-    }
-
-    /** Where votes are handed over, observers of an ensemble that was reconfigured before follow it, without a vote. */
-    private static boolean learns(PlannedServer server) {
-        Condition condition = FourLetterCommands.state(server.at()).condition();
-        EnsembleConfig config = FourLetterCommands.membership(server.at());
-        boolean hasNoVote = config.version() > 0 && !config.voters().contains(server.id());
-        return condition == Condition.OBSERVER || (condition == Condition.FOLLOWER && hasNoVote);
+        evidence.addAll(comparison.evidence());
+        return new Outcome.Done(evidence);
     }
 }

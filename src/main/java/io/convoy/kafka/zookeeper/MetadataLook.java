@@ -1,18 +1,24 @@
 package io.convoy.kafka.zookeeper;
 
-import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.EnsembleView;
+import io.convoy.kafka.model.ServerState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Looks at the ZooKeeper ensemble that keeps a cluster's metadata. */
 public final class MetadataLook {
+
+    private static final Pattern CLUSTER_ID = Pattern.compile("\"id\"\\s*:\\s*\"([^\"]+)\"");
 
     private MetadataLook() {}
 
@@ -26,19 +32,20 @@ public final class MetadataLook {
                 cluster.target().map(target -> target.zookeeperServers()).orElse(List.of());
         return cluster.metadata()
                 .filter(metadata -> metadata.mode() == KafkaMetadata.Mode.ZOOKEEPER)
-                .map(metadata -> look(cluster.name(), metadata, targets));
+                .map(metadata -> look(cluster, metadata, targets));
     }
 
-    private static MetadataServers look(ClusterName cluster, KafkaMetadata metadata, List<Endpoint> targets) {
-        EnsembleView seen = look(metadata.servers());
+    private static MetadataServers look(KafkaCluster cluster, KafkaMetadata metadata, List<Endpoint> targets) {
+        EnsembleView seen = look(metadata.servers(), metadata.chroot().orElse(""));
         Promotion promotion = PromotionLook.at(metadata, seen);
         return new MetadataServers(
-                cluster,
+                cluster.name(),
                 metadata,
                 targets,
                 seen,
                 promotion,
-                promotion.isPossible() ? List.of() : guarded(metadata.servers(), metadata.chroot()));
+                promotion.isPossible() ? List.of() : guarded(metadata.servers(), metadata.chroot()),
+                Provisioning.of(cluster).zooKeeperSettings());
     }
 
     /** Looked for near the root only: who protects anything protects that too. */
@@ -54,20 +61,53 @@ public final class MetadataLook {
         }
     }
 
-    private static EnsembleView look(List<Endpoint> servers) {
+    private static EnsembleView look(List<Endpoint> servers, String chroot) {
+        List<ServerState> states =
+                servers.stream().map(FourLetterCommands::state).toList();
+        List<Endpoint> serving = states.stream()
+                .filter(state -> state.version().isPresent())
+                .map(ServerState::endpoint)
+                .toList();
+        if (serving.isEmpty()) {
+            return new EnsembleView(EnsembleConfig.parse(""), states);
+        }
         return new EnsembleView(
-                servers.stream()
-                        .map(FourLetterCommands::membership)
-                        .filter(config -> !config.servers().isEmpty())
+                members(serving),
+                states,
+                serving.stream()
+                        .map(FourLetterCommands::settings)
+                        .filter(settings -> !settings.isEmpty())
                         .findFirst()
-                        .orElseGet(() -> stored(servers)),
-                servers.stream().map(FourLetterCommands::state).toList());
+                        .orElse(Map.of()),
+                serving.stream().map(server -> registration(server, chroot)).toList());
     }
 
-    /** By the word of a znode, which every ensemble shows; a leader's may be older than its configuration. */
-    private static EnsembleConfig stored(List<Endpoint> servers) {
-        try (MetadataTree tree = MetadataTree.of(servers)) {
-            return tree.config();
+    private static EnsembleConfig members(List<Endpoint> servers) {
+        return servers.stream()
+                .map(server -> FourLetterCommands.membership(server).withAddressOf(server))
+                .filter(config -> !config.servers().isEmpty())
+                .findFirst()
+                .orElseGet(() -> stored(servers.get(0)));
+    }
+
+    /** Reads {@code /zookeeper/config}, which needs no whitelist. Each server keeps its own wording of the members there. */
+    private static EnsembleConfig stored(Endpoint server) {
+        try (MetadataTree tree = MetadataTree.of(server)) {
+            return tree.config().withAddressOf(server);
+        }
+    }
+
+    private static EnsembleView.Registration registration(Endpoint server, String chroot) {
+        try (MetadataTree tree = MetadataTree.of(server)) {
+            tree.sync();
+            return new EnsembleView.Registration(
+                    server,
+                    tree.text(chroot + "/cluster/id")
+                            .flatMap(json -> CLUSTER_ID.matcher(json).results().findFirst())
+                            .map(id -> id.group(1)),
+                    tree.children(chroot + "/brokers/ids").stream()
+                            .map(Integer::valueOf)
+                            .collect(Collectors.toSet()));
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param seen the ensemble in which the metadata is
  * @param promotion whether it hands its votes over
  * @param guarded znodes of others that Convoy may not delete, and so not their copies either
+ * @param chosen the keys of {@code zoo.cfg} that {@code target.settings} sets
  */
 public record MetadataServers(
         ClusterName cluster,
@@ -28,7 +29,8 @@ public record MetadataServers(
         List<Endpoint> targets,
         EnsembleView seen,
         Promotion promotion,
-        List<String> guarded) {
+        List<String> guarded,
+        Map<String, String> chosen) {
 
     public static final String SOFTWARE = "zookeeper";
 
@@ -38,11 +40,12 @@ public record MetadataServers(
     public MetadataServers {
         targets = List.copyOf(targets);
         guarded = List.copyOf(guarded);
+        chosen = Map.copyOf(chosen);
     }
 
     public MetadataServers(
             ClusterName cluster, KafkaMetadata source, List<Endpoint> targets, EnsembleView seen, Promotion promotion) {
-        this(cluster, source, targets, seen, promotion, List.of());
+        this(cluster, source, targets, seen, promotion, List.of(), Map.of());
     }
 
     public List<Endpoint> sources() {
@@ -91,27 +94,36 @@ public record MetadataServers(
                 .toList();
     }
 
-    /** Settings of the servers while they observe. */
+    /** What the new servers' settings are made of, apart from the members. */
+    public ServerSettings settings() {
+        return new ServerSettings(seen.settings(), chosen, promotion.isPossible());
+    }
+
+    /** The whole {@code zoo.cfg} of the servers while they observe. */
     public Map<String, String> observing() {
-        Map<String, String> settings = new TreeMap<>(seen.config().settings());
+        Map<String, String> settings = settings().common();
+        settings.putAll(seen.config().settings());
         settings.putAll(lines("observer"));
         settings.put("peerType", "observer");
-        if (promotion.isPossible()) {
-            settings.put("reconfigEnabled", "true");
-        }
         return settings;
     }
 
-    /** Settings of the servers once they are an ensemble of their own. */
+    /** The whole {@code zoo.cfg} of the servers once they are an ensemble of their own. */
     public Map<String, String> alone() {
+        Map<String, String> settings = settings().common();
+        settings.putAll(voters());
+        return settings;
+    }
+
+    /** The {@code server.N} lines of the new servers as voters. */
+    public Map<String, String> voters() {
         return lines("participant");
     }
 
     private Map<String, String> lines(String role) {
         Map<String, String> lines = new TreeMap<>();
         for (PlannedServer server : servers()) {
-            Endpoint endpoint = server.at();
-            Map.Entry<String, String> line = seen.config().line(server.id(), endpoint.host(), endpoint.port(), role);
+            Map.Entry<String, String> line = seen.config().line(server.id(), server.at(), role);
             lines.put(line.getKey(), line.getValue());
         }
         return lines;

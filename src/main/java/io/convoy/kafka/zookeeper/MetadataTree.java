@@ -5,6 +5,7 @@ import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.EnsembleConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +59,18 @@ final class MetadataTree implements AutoCloseable {
                 throw KeeperException.create(code);
             }
             return code;
+        });
+    }
+
+    /** The znode's data as text; empty when there is no such znode. */
+    Optional<String> text(String path) {
+        return asked("reading " + path, () -> {
+            try {
+                return Optional.ofNullable(client.getData(path, false, null))
+                        .map(data -> new String(data, StandardCharsets.UTF_8));
+            } catch (KeeperException.NoNodeException e) {
+                return Optional.empty();
+            }
         });
     }
 

@@ -18,10 +18,12 @@ import io.convoy.plan.model.PlannedServer;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Carries out {@link VotePromotion}, one reconfiguration at a time, once no broker needs the old servers any more. */
 @Singleton
@@ -126,17 +128,30 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
     }
 
     private static Outcome whenNobodyIsLeft(PromoteMetadata step) {
+        return judgeClients(step, server -> FourLetterCommands.clients(server.at()));
+    }
+
+    /** Blocked while an old server reports a client. A server that reports nothing is named as not checked. */
+    static Outcome judgeClients(PromoteMetadata step, Function<PlannedServer, Optional<SortedSet<String>>> clientsOf) {
         SortedSet<String> clients = new TreeSet<>();
-        step.leaving().forEach(server -> clients.addAll(FourLetterCommands.clients(server.at())));
-        return clients.isEmpty()
-                ? Outcome.done(
-                        "The voters of the ensemble are " + names(step.servers())
-                                + ", as each of them reports; one of them is the leader",
-                        names(step.leaving()) + " have no vote and no client")
-                : new Outcome.Blocked(
-                        "Clients at " + clients + " still use " + names(step.leaving())
-                                + ", which will be stopped: give them " + step.connect() + " or stop them",
-                        LATER);
+        List<PlannedServer> unchecked = new ArrayList<>();
+        step.leaving()
+                .forEach(server ->
+                        clientsOf.apply(server).ifPresentOrElse(clients::addAll, () -> unchecked.add(server)));
+        if (!clients.isEmpty()) {
+            return new Outcome.Blocked(
+                    "Clients at " + clients + " still use " + names(step.leaving())
+                            + ", which will be stopped: give them " + step.connect() + " or stop them",
+                    LATER);
+        }
+        return Outcome.done(
+                "The voters of the ensemble are " + names(step.servers())
+                        + ", as each of them reports; one of them is the leader",
+                names(step.leaving())
+                        + (unchecked.isEmpty()
+                                ? " have no vote and no client"
+                                : " have no vote. Not checked: the clients of " + names(unchecked)
+                                        + ", which did not answer the command cons"));
     }
 
     private static List<String> names(List<PlannedServer> servers) {

@@ -78,15 +78,15 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
         List<Objection> objections = new ArrayList<>();
         if (!seen.silent().isEmpty()) {
             objections.add(new Objection(
-                    "No status was reported by " + Objection.names(seen.silent()),
-                    "Allow the commands conf, cons and mntr there in 4lw.commands.whitelist."));
+                    "The commands conf and cons are not both answered by " + Objection.names(seen.silent()),
+                    "Allow conf and cons there in 4lw.commands.whitelist."));
         } else if (!seen.isOfOneMind()) {
             objections.add(new Objection(
                     "Not all of its servers have reconfiguration enabled",
                     "Set reconfigEnabled=true on every server of metadata.servers and restart them one by one,"
                             + " the leader last."));
         }
-        if (!seen.unnamed().isEmpty()) {
+        if (seen.silent().isEmpty() && !seen.unnamed().isEmpty()) {
             objections.add(new Objection(
                     "The ensemble has servers that metadata.servers does not name: " + seen.unnamed(),
                     "Add them there."));
@@ -95,6 +95,12 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
             objections.add(new Objection(
                     "Its votes have weights or groups",
                     "There is no remedy: ZooKeeper cannot change such voters one" + " by one."));
+        }
+        if (seen.configs().stream().anyMatch(config -> !config.wildcards().isEmpty())) {
+            objections.add(new Objection(
+                    "A server names itself 0.0.0.0, and a reconfiguration would pass that address on to all others",
+                    "Write its real address into server.N, set quorumListenOnAllIPs=true if it cannot bind that"
+                            + " address, and restart it."));
         }
         if (!seen.foreign().isEmpty()) {
             objections.add(new Objection(

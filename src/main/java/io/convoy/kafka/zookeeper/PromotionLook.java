@@ -40,7 +40,7 @@ final class PromotionLook {
         List<EnsembleConfig> configs = new ArrayList<>();
         for (Endpoint server : source.servers()) {
             OptionalInt number = FourLetterCommands.number(server);
-            if (number.isPresent()) {
+            if (number.isPresent() && FourLetterCommands.clients(server).isPresent()) {
                 servers.put(number.getAsInt(), server);
                 configs.add(FourLetterCommands.membership(server));
             } else {

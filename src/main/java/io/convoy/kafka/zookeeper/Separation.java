@@ -64,6 +64,10 @@ record Separation(
         NO_LEARNERS.forEach(counter -> learners(counter)
                 .filter(count -> !count.equals("0"))
                 .ifPresent(count -> doubts.add("its leader has additional followers: " + counter + "=" + count)));
+        // ZooKeeper 3.5 has neither of those counters; it counts observers among its followers.
+        learners("zk_followers")
+                .filter(count -> !count.equals(followers()))
+                .ifPresent(count -> doubts.add("its leader has " + count + " learners instead of " + followers()));
         if (own.size() > 1
                 && learners("zk_synced_followers")
                         .filter(count -> count.equals(followers()))

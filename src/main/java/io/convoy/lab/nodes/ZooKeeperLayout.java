@@ -39,6 +39,8 @@ public record ZooKeeperLayout(
 
     private NodeOrder order(int number) {
         Map<String, String> settings = new TreeMap<>(further);
+        // The AdminServer would listen on every interface.
+        settings.putIfAbsent("admin.enableServer", "false");
         numbers().forEach(other -> settings.put("server." + other, ZooKeeperKind.participant(address(other))));
         settings.put(NodeOrder.NUMBER, Integer.toString(number));
         return new NodeOrder(

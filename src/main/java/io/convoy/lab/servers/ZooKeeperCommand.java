@@ -1,5 +1,6 @@
 package io.convoy.lab.servers;
 
+import io.convoy.base.ClusterName;
 import io.convoy.lab.files.ArgumentFile;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
@@ -8,17 +9,17 @@ import io.convoy.lab.files.StoredFile;
 import io.convoy.lab.software.ServerSoftware;
 import io.convoy.lab.software.SmallJava;
 import io.convoy.provision.NodeOrder;
+import io.convoy.provision.files.NodeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 
 /** How one ZooKeeper server is configured and started; its settings are keys of {@code zoo.cfg}. */
 record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSoftware software) {
@@ -27,8 +28,12 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
 
     ServerCommand start() {
         forgetReconfigurations();
-        StoredFile.replace(configuration(), zooCfg());
-        StoredFile.replace(directory.data().resolve("myid"), number());
+        NodeFiles.of(order())
+                .forEach((name, text) -> StoredFile.replace(
+                        name.equals("myid")
+                                ? directory.data().resolve(name)
+                                : directory.configuration().resolve(name),
+                        text));
         List<String> arguments = new ArrayList<>(SmallJava.options(directory, HEAP_MEBIBYTES));
         arguments.add("-cp");
         arguments.add(software.jars().classPath());
@@ -48,28 +53,25 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
         return directory.configuration().resolve("zoo.cfg");
     }
 
-    private String number() {
-        return Optional.ofNullable(node.settings().get(NodeOrder.NUMBER))
-                .orElseThrow(() -> new LabException("A ZooKeeper server's settings lack " + NodeOrder.NUMBER));
+    /** The order as it was given, with the data directory on this host. */
+    private NodeOrder order() {
+        if (!node.settings().containsKey(NodeOrder.NUMBER)) {
+            throw new LabException("A ZooKeeper server's settings lack " + NodeOrder.NUMBER);
+        }
+        Map<String, String> settings = new TreeMap<>(node.settings());
+        settings.put("dataDir", directory.data().toString());
+        settings.computeIfPresent("dataLogDir", (key, path) -> directory.data().toString());
+        return new NodeOrder(
+                new ClusterName(node.cluster()),
+                node.node(),
+                new NodeOrder.Placement(node.datacenter(), node.rack(), Optional.empty()),
+                Optional.of(node.address()),
+                node.software(),
+                node.version(),
+                settings);
     }
 
-    private String zooCfg() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        lines.put("tickTime", "2000");
-        lines.put("initLimit", "10");
-        lines.put("syncLimit", "5");
-        lines.put("standaloneEnabled", "false");
-        lines.put("admin.enableServer", "false");
-        lines.put("4lw.commands.whitelist", "*");
-        lines.put("dataDir", directory.data().toString());
-        lines.putAll(node.settings());
-        lines.remove(NodeOrder.NUMBER);
-        return lines.entrySet().stream()
-                .map(line -> line.getKey() + "=" + line.getValue().replace("\\", "\\\\") + "\n")
-                .collect(Collectors.joining());
-    }
-
-    /** A server prefers what it has written down of its ensemble to what its order says. */
+    /** An order replaces the whole configuration, including the dynamic files that ZooKeeper has written. */
     private void forgetReconfigurations() {
         try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(directory.configuration(), "zoo.cfg.*")) {
             for (Path leftover : leftovers) {

@@ -26,7 +26,8 @@ final class ZooKeeperGlossary {
         say(
                 JoinObservers.class,
                 s -> "The ZooKeeper servers " + servers(s.servers()) + " of " + code(s.datacenter())
-                        + " are observers of the ensemble of " + codes(s.voters()) + " and have caught up with it.");
+                        + " are observers of the ensemble of " + codes(s.voters())
+                        + " and have caught up with it. Their effective settings match the plan.");
         say(
                 ForkMetadata.class,
                 s -> "The ZooKeeper servers " + servers(s.servers()) + " form a separate ensemble, with "

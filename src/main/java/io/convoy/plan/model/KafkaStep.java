@@ -79,11 +79,15 @@ public sealed interface KafkaStep extends Step {
      * Each of these ZooKeeper servers observes the ensemble of {@code voters} and has seen all that is in it.
      *
      * @param voters {@code host:port} of its servers
+     * @param settings what the servers were ordered with, in the keys of {@code zoo.cfg}; empty in plans of earlier releases
      */
-    record JoinObservers(String datacenter, List<PlannedServer> servers, List<String> voters) implements KafkaStep {
+    record JoinObservers(
+            String datacenter, List<PlannedServer> servers, List<String> voters, Optional<Map<String, String>> settings)
+            implements KafkaStep {
         public JoinObservers {
             servers = List.copyOf(servers);
             voters = List.copyOf(voters);
+            settings = settings.map(keys -> Collections.unmodifiableMap(new TreeMap<>(keys)));
         }
     }
 
@@ -92,7 +96,7 @@ public sealed interface KafkaStep extends Step {
      * brokers are at home there.
      *
      * @param version of ZooKeeper
-     * @param servers the first one stops last and starts first, so that nothing that it has seen is missed
+     * @param servers the first one stops last and is in the first quorum, so that nothing that it has seen is missed
      * @param settings of the servers from then on, in the keys of {@code zoo.cfg}
      * @param connect the brokers' {@code zookeeper.connect}
      * @param brokers all brokers of the cluster

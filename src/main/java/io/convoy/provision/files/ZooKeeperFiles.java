@@ -7,12 +7,26 @@ import java.util.TreeMap;
 /** Renders {@code zoo.cfg}, and the {@code myid} that belongs into the data directory. */
 final class ZooKeeperFiles {
 
+    /**
+     * What a member of a quorum needs in order to start. Plans leave the directory to {@code target.settings}, and plans of earlier
+     * releases name none of these.
+     */
+    private static final Map<String, String> REQUIRED = Map.of(
+            "dataDir", "/var/lib/zookeeper",
+            "tickTime", "2000",
+            "initLimit", "10",
+            "syncLimit", "5",
+            "standaloneEnabled", "false");
+
     private ZooKeeperFiles() {}
 
     static Map<String, String> of(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
         String id = settings.remove(NodeOrder.NUMBER);
-        settings.putIfAbsent("dataDir", "/var/lib/zookeeper");
+        if (id == null) {
+            throw new IllegalArgumentException("The order for " + order.node() + " lacks " + NodeOrder.NUMBER);
+        }
+        REQUIRED.forEach(settings::putIfAbsent);
         return Map.of("zoo.cfg", PropertiesText.of(settings), "myid", id + "\n");
     }
 }

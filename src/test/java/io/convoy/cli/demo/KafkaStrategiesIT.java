@@ -126,6 +126,8 @@ class KafkaStrategiesIT {
                 "127.33.3",
                 3,
                 Map.of(
+                        "4lw.commands.whitelist",
+                        "conf,cons",
                         "reconfigEnabled",
                         "true",
                         "DigestAuthenticationProvider.superDigest",

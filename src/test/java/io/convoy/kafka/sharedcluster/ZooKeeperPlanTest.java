@@ -1,6 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.convoy.base.ByteSize;
 import io.convoy.inventory.binding.InventoryReader;
@@ -42,6 +43,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Planning of a shared cluster whose metadata is in ZooKeeper; the sample {@code changeplans/demo/clicks} is what the planner makes
@@ -156,7 +159,8 @@ class ZooKeeperPlanTest {
                 servers.targets(),
                 servers.seen(),
                 servers.promotion(),
-                List.of("/views"));
+                List.of("/views"),
+                Map.of());
 
         assertThat(ZooKeeperSecurity.of(move.inherited(), servers)).isEmpty();
         assertThat(ZooKeeperSecurity.of(move.inherited(), guarded))
@@ -196,6 +200,65 @@ class ZooKeeperPlanTest {
             assertThat(finding.remedy()).isEqualTo("Let somebody.");
         });
         assertThat(PlanMarkdown.of(plan)).doesNotContain("reconfigEnabled");
+    }
+
+    @Test
+    void anEnsembleInWhichTheRunningBrokersAreNotRegisteredBlocks() {
+        assertThat(blockersWith("cluster", Set.of(1, 2, 3))).isEmpty();
+        assertThat(blockersWith("cluster", Set.of()))
+                .singleElement(STRING)
+                .contains("zookeeper.connect (127.31.9.1:2181/clicks)", "zk.example.com:2181", "[1, 2, 3]");
+        assertThat(blockersWith("other", Set.of(1, 2, 3))).singleElement(STRING).contains("another cluster");
+    }
+
+    /** The inventory knows the server by a name that the brokers do not use. */
+    private static List<String> blockersWith(String clusterId, Set<Integer> registered) {
+        EnsembleView.Registration held =
+                new EnsembleView.Registration(new Endpoint("zk.example.com", 2181), Optional.of(clusterId), registered);
+        return blockers(
+                new EnsembleView(EnsembleConfig.parse(ONE_VOTER), List.of(), Map.of(), List.of(held)),
+                Map.of(),
+                "127.31.3.1:2181");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost, 10.9.0.1:2181, server.1 as localhost",
+        "127.0.1.1, 10.9.0.1:2181, server.1 as 127.0.1.1",
+        "0.0.0.0, 127.31.3.1:2181, server.1 as 0.0.0.0",
+        "127.31.9.1, 127.31.9.1:2182, share an address"
+    })
+    void addressesThatCannotWorkForTheNewServersBlock(String member, String target, String reason) {
+        EnsembleView seen = new EnsembleView(EnsembleConfig.parse("server.1=" + member + ":2888:3888"), List.of());
+
+        assertThat(blockers(seen, Map.of(), target)).singleElement(STRING).contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server.9, x:1:2", "peerType, participant", "tickTime, fast", "4lw.commands.whitelist, 'ruok,conf'"})
+    void impossibleChoicesForZooCfgBlock(String key, String value) {
+        EnsembleView seen = new EnsembleView(EnsembleConfig.parse(ONE_VOTER), List.of());
+
+        assertThat(blockers(seen, Map.of(key, value), "127.31.3.1:2181"))
+                .singleElement(STRING)
+                .contains("zoo.cfg/" + key);
+    }
+
+    private static List<String> blockers(EnsembleView seen, Map<String, String> chosen, String target) {
+        SharedClusterMigration move = move(Condition.LEADER);
+        MetadataServers usual = move.zookeeper().orElseThrow();
+        MetadataServers servers = new MetadataServers(
+                usual.cluster(),
+                usual.source(),
+                List.of(Endpoint.parse(target)),
+                seen,
+                usual.promotion(),
+                List.of(),
+                chosen);
+        return EnsembleFindings.of(move, servers).stream()
+                .filter(finding -> finding.severity() == Severity.BLOCKER)
+                .map(Finding::message)
+                .toList();
     }
 
     private static PlannedStep step(ChangePlan plan, String tag) {

@@ -20,38 +20,61 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnsembleForkTest {
 
     @Test
-    void theKeeperStopsLastAndCatchesUpBefore() {
-        assertThat(next(Running.OBSERVES, Running.OBSERVES, Running.OBSERVES))
-                .isEqualTo(new Next.Stop(server(3), false));
-        assertThat(next(Running.OBSERVES, Running.OBSERVES, Running.STOPPED))
-                .isEqualTo(new Next.Stop(server(2), false));
-        assertThat(next(Running.OBSERVES, Running.STOPPED, Running.STOPPED)).isEqualTo(new Next.Stop(server(1), true));
+    void theOthersStopBeforeTheAnchor() {
+        assertThat(next(Running.OBSERVES, Running.OBSERVES, Running.OBSERVES)).isEqualTo(new Next.Stop(server(3)));
+        assertThat(next(Running.OBSERVES, Running.OBSERVES, Running.STOPPED)).isEqualTo(new Next.Stop(server(2)));
     }
 
     @Test
-    void theKeeperStartsFirst() {
+    void theAnchorServesUntilItsRestartAloneCompletesAMajority() {
+        assertThat(next(Running.OBSERVES, Running.STOPPED, Running.STOPPED)).isEqualTo(new Next.Start(server(2)));
+        assertThat(next(Set.of(2), Running.OBSERVES, Running.LOOKS, Running.STOPPED))
+                .isEqualTo(new Next.StopAnchor(server(1)));
+        assertThat(next(Running.OBSERVES)).isEqualTo(new Next.StopAnchor(server(1)));
+    }
+
+    @Test
+    void aStoppedAnchorStartsFirst() {
         assertThat(next(Running.STOPPED, Running.STOPPED, Running.STOPPED)).isEqualTo(new Next.Start(server(1)));
     }
 
     @Test
-    void noMoreThanAMajorityWithTheKeeperStartsBeforeThereIsALeader() {
+    void aServerThatCameBackWithTheOldConfigurationIsNamedAndNotRestartedAgain() {
+        assertThat(next(Set.of(2), Running.OBSERVES, Running.OBSERVES, Running.STOPPED))
+                .isEqualTo(new Next.Correct(List.of(server(2))));
+        assertThat(next(Set.of(1, 2), Running.OBSERVES, Running.LOOKS, Running.STOPPED))
+                .isEqualTo(new Next.Correct(List.of(server(1))));
+        assertThat(next(Set.of(1, 2), Running.VOTES, Running.VOTES, Running.OBSERVES))
+                .isEqualTo(new Next.Correct(List.of(server(3))));
+        assertThat(next(Running.MISCONFIGURED)).isEqualTo(new Next.Correct(List.of(server(1))));
+    }
+
+    @Test
+    void anEnsembleThatFormedWithoutTheAnchorIsRefused() {
+        assertThat(next(Set.of(2), Running.OBSERVES, Running.VOTES, Running.VOTES))
+                .isInstanceOfSatisfying(
+                        Next.Refuse.class, refuse -> assertThat(refuse.reason()).contains("zookeeper-1", "version-2"));
+    }
+
+    @Test
+    void noMoreThanAMajorityWithTheAnchorStartsBeforeThereIsALeader() {
         assertThat(next(Set.of(1, 2), Running.LOOKS, Running.LOOKS, Running.STOPPED))
-                .isInstanceOf(Next.Wait.class);
+                .isEqualTo(new Next.AwaitLeader(List.of(server(1), server(2))));
         assertThat(next(Set.of(1, 2), Running.STOPPED, Running.LOOKS, Running.STOPPED))
-                .as("the keeper has died")
+                .as("the anchor has died")
                 .isEqualTo(new Next.Start(server(1)));
         assertThat(next(Set.of(1, 2), Running.VOTES, Running.VOTES, Running.STOPPED))
                 .isEqualTo(new Next.Start(server(3)));
     }
 
     @Test
-    void nothingIsStoppedWhileTheKeeperLags() {
+    void nothingIsStoppedWhileTheAnchorLags() {
         assertThat(next(Running.LOOKS, Running.OBSERVES, Running.OBSERVES)).isInstanceOf(Next.Refuse.class);
         assertThat(next(Running.STOPPED, Running.OBSERVES, Running.OBSERVES)).isInstanceOf(Next.Refuse.class);
     }
 
     @Test
-    void whoeverElseLagsEverythingIsCheckedFirstAsLongAsTheKeeperObserves() {
+    void whoeverElseLagsEverythingIsCheckedFirstAsLongAsTheAnchorObserves() {
         assertThat(course(Set.of(), Running.OBSERVES, Running.LOOKS, Running.STOPPED)
                         .canStillWait())
                 .isTrue();
@@ -65,13 +88,15 @@ class EnsembleForkTest {
 
     @Test
     void whatAConvoyThatDiedHadRestartedIsRestartedAgain() {
-        assertThat(next(Running.LOOKS, Running.STOPPED, Running.STOPPED)).isEqualTo(new Next.Stop(server(1), false));
+        assertThat(next(Running.OBSERVES, Running.LOOKS, Running.STOPPED)).isEqualTo(new Next.Stop(server(2)));
+        assertThat(next(Set.of(2), Running.LOOKS, Running.LOOKS, Running.STOPPED))
+                .isEqualTo(new Next.Stop(server(1)));
     }
 
     /** A world in which servers obey late, and in which Convoy dies before it has noted what it has started. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5})
-    void itAlwaysEndsInOneEnsembleWhoseFirstQuorumHasTheKeeper(int count) {
+    void itAlwaysEndsInOneEnsembleWhoseFirstQuorumHasTheAnchor(int count) {
         for (long seed = 0; seed < 2_000; seed++) {
             World world = new World(count, new Random(seed));
             world.run();
@@ -85,7 +110,7 @@ class EnsembleForkTest {
         /** Servers that run with their new settings. */
         private final Set<Integer> changed = new TreeSet<>();
 
-        private Set<Integer> restarted = Set.of();
+        private final Set<Integer> restarted = new TreeSet<>();
         private Set<Integer> quorum = Set.of();
 
         World(int count, Random random) {
@@ -107,9 +132,13 @@ class EnsembleForkTest {
                     servers.put(stop.server().id(), Running.STOPPED);
                     changed.remove(stop.server().id());
                 }
+                if (next instanceof Next.StopAnchor stop && random.nextBoolean()) {
+                    assertThat(changed).as("ready before the anchor stops").hasSize(servers.size() / 2);
+                    servers.put(stop.server().id(), Running.STOPPED);
+                }
                 if (next instanceof Next.Start start) {
                     if (random.nextInt(4) > 0) {
-                        restarted = course.restartedWith(start.server());
+                        restarted.add(start.server().id());
                     }
                     servers.put(start.server().id(), Running.LOOKS);
                     changed.add(start.server().id());

@@ -12,6 +12,7 @@ import io.convoy.kafka.model.ServerState;
 import io.convoy.kafka.model.ServerState.Condition;
 import io.convoy.plan.model.PlannedServer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +50,11 @@ class MetadataServersTest {
                 .containsEntry("server.3", "10.0.0.3:2000:3000:participant;10.0.0.3:2181")
                 .containsEntry("server.4", "10.9.0.1:2000:3000:observer;10.9.0.1:2182")
                 .containsEntry("peerType", "observer");
+        assertThat(servers.voters()).containsOnlyKeys("server.4", "server.5");
         assertThat(servers.alone())
-                .containsOnlyKeys("server.4", "server.5")
+                .doesNotContainKeys("server.1", "server.2", "server.3", "peerType")
+                .containsEntry("4lw.commands.whitelist", "conf,mntr,srvr")
+                .containsEntry("tickTime", "2000")
                 .containsEntry("server.5", "10.9.0.2:2000:3000:participant;10.9.0.2:2182");
         assertThat(servers.connect()).isEqualTo("10.9.0.1:2182,10.9.0.2:2182/clicks");
     }
@@ -63,6 +67,45 @@ class MetadataServersTest {
 
         assertThat(ads).doesNotContainAnyElementsOf(clicks).doesNotContainAnyElementsOf(views);
         assertThat(clicks).doesNotContainAnyElementsOf(views);
+    }
+
+    @Test
+    void aServerThatNamesItselfByAWildcardGetsItsAddressFromTheInventory() {
+        EnsembleConfig config = EnsembleConfig.parse("""
+                server.1=zk1:2888:3888:participant
+                server.2=0.0.0.0:2888:3888:participant;0.0.0.0:2181
+                """);
+
+        assertThat(config.withAddressOf(new Endpoint("10.0.0.2", 2181)).settings())
+                .containsEntry("server.1", "zk1:2888:3888:participant")
+                .containsEntry("server.2", "10.0.0.2:2888:3888:participant;0.0.0.0:2181");
+    }
+
+    @Test
+    void ipv6AddressesAreWrittenInBrackets() {
+        EnsembleConfig config = EnsembleConfig.parse("server.1=[0:0:0:0:0:0:0:0]:2000:3000:participant")
+                .withAddressOf(Endpoint.parse("[fd00::1]:2181"));
+
+        assertThat(config.hostOf(1)).isEqualTo("[fd00:0:0:0:0:0:0:1]");
+        assertThat(config.line(2, Endpoint.parse("[fd00::2]:2181"), "observer").getValue())
+                .isEqualTo("[fd00:0:0:0:0:0:0:2]:2000:3000:observer;[fd00:0:0:0:0:0:0:2]:2181");
+    }
+
+    @Test
+    void newServersInheritTheLimitsButNotThePathsAndChosenSettingsWin() {
+        ServerSettings settings = new ServerSettings(
+                Map.of("tickTime", "3000", "maxClientCnxns", "0", "syncLimit", "2", "dataDir", "/old", "serverId", "1"),
+                Map.of("syncLimit", "7", "dataDir", "/new"),
+                false);
+
+        assertThat(settings.common())
+                .containsEntry("tickTime", "3000")
+                .containsEntry("maxClientCnxns", "0")
+                .containsEntry("syncLimit", "7")
+                .containsEntry("dataDir", "/new")
+                .doesNotContainKeys("serverId", "reconfigEnabled");
+        assertThat(settings.assumed()).containsExactly("initLimit", "minSessionTimeout", "maxSessionTimeout");
+        assertThat(settings.objections()).isEmpty();
     }
 
     private static List<Integer> ids(String cluster, List<String> others) {

@@ -17,6 +17,7 @@ import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.clients.BrokerBeans;
 import io.convoy.kafka.clients.LeaveClientsHandler;
 import io.convoy.kafka.clients.NameClientsHandler;
+import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.ServerState;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.sharedcluster.OldClients;
@@ -85,7 +86,7 @@ class ZooKeeperMoveIT {
             .withSettings(replicated(1))
             .onZooKeeper(connect("/views"));
 
-    private static final String MISSED_BY_THE_KEEPER = CHROOT + "/missed-by-the-keeper";
+    private static final String MISSED_BY_THE_ANCHOR = CHROOT + "/missed-by-the-anchor";
     private static final String MISSED_BY_ANOTHER = CHROOT + "/missed-by-another";
 
     private static KafkaRig rig;
@@ -151,7 +152,13 @@ class ZooKeeperMoveIT {
     void newServersObserveAndNewBrokersUseOnlyThem() {
         rig.complete(new CheckPartitionsHandler(rig.links()), steps.apply("check-partitions", CheckPartitions.class));
         steps.provide("provision-zookeeper");
-        rig.complete(new JoinObserversHandler(), steps.apply("join-zookeeper", JoinObservers.class));
+        assertThat(FourLetterCommands.allowed(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
+                .as("the source has the default whitelist")
+                .containsExactly("srvr");
+        assertThat(FourLetterCommands.clients(ENSEMBLE.endpoints().get(0))).isEmpty();
+        assertThat(rig.complete(new JoinObserversHandler(), steps.apply("join-zookeeper", JoinObservers.class)))
+                .anyMatch(line -> line.contains("no critical difference"))
+                .noneMatch(line -> line.startsWith("Other difference"));
         steps.provide("provision-dc_new");
 
         rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
@@ -161,6 +168,22 @@ class ZooKeeperMoveIT {
                         .settings()
                         .get("zookeeper.connect"))
                 .doesNotContain(ENSEMBLE.endpoints().get(0).host());
+    }
+
+    @Test
+    @Order(1)
+    void theChrootOfTheNeighbourBlocksThePlan() {
+        assertThat(blockers(ENSEMBLE.endpoints(), "/views")).anyMatch(message -> message.contains("another cluster"));
+        assertThat(blockers(ENSEMBLE.endpoints(), "/typo")).anyMatch(message -> message.contains("no Kafka cluster"));
+    }
+
+    private static List<String> blockers(List<Endpoint> servers, String chroot) {
+        KafkaMetadata metadata = new KafkaMetadata(Mode.ZOOKEEPER, servers, Optional.of(chroot), List.of());
+        try (KafkaRig misled = new KafkaRig(SOURCE, DESTINATION, SharedClusterPlan.STRATEGY, metadata, NEW_SERVERS)) {
+            return SharedClusterPlan.objections(misled.move()).stream()
+                    .map(Objection::reason)
+                    .toList();
+        }
     }
 
     @Test
@@ -248,13 +271,13 @@ class ZooKeeperMoveIT {
     void nothingIsStoppedWhileTheServerLagsThatIsToKeepWhatAllHaveSeen() throws Exception {
         witness.phase("fork");
         ForkMetadata step = steps.apply("fork-zookeeper", ForkMetadata.class);
-        LabNode keeper = server(step, 0);
-        keeper.freeze();
-        write(MISSED_BY_THE_KEEPER);
+        LabNode anchor = server(step, 0);
+        anchor.freeze();
+        write(MISSED_BY_THE_ANCHOR);
 
         Outcome outcome = rig.until(fork(), step, any -> true);
 
-        keeper.thaw();
+        anchor.thaw();
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                 .contains(NEW_SERVERS.get(0) + ", which must have the latest data"));
         assertThat(stopped()).isZero();
@@ -275,7 +298,7 @@ class ZooKeeperMoveIT {
         assertThat(evidence).anyMatch(line -> line.contains("separate ensemble"));
         assertThat(NEW_SERVERS).allSatisfy(server -> {
             assertThat(FourLetterCommands.state(server).votes()).isTrue();
-            assertThat(znodes(List.of(server), MISSED_BY_THE_KEEPER)).isOne();
+            assertThat(znodes(List.of(server), MISSED_BY_THE_ANCHOR)).isOne();
             assertThat(znodes(List.of(server), MISSED_BY_ANOTHER)).isOne();
         });
     }

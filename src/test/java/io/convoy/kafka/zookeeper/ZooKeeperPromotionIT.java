@@ -90,6 +90,8 @@ class ZooKeeperPromotionIT {
                 "127.31.7",
                 3,
                 Map.of(
+                        "4lw.commands.whitelist",
+                        "conf,cons",
                         "reconfigEnabled",
                         "true",
                         "DigestAuthenticationProvider.superDigest",

@@ -1,0 +1,81 @@
+package io.convoy.kafka.zookeeper;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.KafkaStep.ForkMetadata;
+import io.convoy.plan.model.PlannedServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What the operator has to know about each action of the fork, beyond what the provisioner says. */
+record ForkInstructions(ForkMetadata step, StepContext context) {
+
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** For a server that stops while the anchor serves the brokers. */
+    Outcome stop(PlannedServer server, String instruction) {
+        return ask(
+                "Stop " + server.node(),
+                instruction,
+                "Leave it stopped until Convoy asks for it. Keep the other new ZooKeeper servers as they are.");
+    }
+
+    Outcome start(PlannedServer server, String instruction) {
+        return ask(
+                "Start " + server.node() + " with its new zoo.cfg",
+                instruction,
+                replace(server) + " Start no other server yet. It serves no requests until a majority, with "
+                        + step.servers().get(0).node() + ", has the new file.");
+    }
+
+    /** One instruction for stop and start, because a round trip through Convoy would lengthen the outage. */
+    Outcome restartAnchor(PlannedServer server) {
+        return ask(
+                "Restart " + server.node() + " with its new zoo.cfg",
+                replace(server),
+                "Then stop " + server.node() + " (" + server.endpoint()
+                        + ") and start it again at once. The brokers have"
+                        + " no ZooKeeper in between: clients keep working, but no partition can get a new leader.",
+                "If you have done this already, the server came back with the old file: it still observes the old"
+                        + " ensemble.");
+    }
+
+    Outcome correct(List<PlannedServer> servers) {
+        return askToRestart(
+                "Not running with the new zoo.cfg: " + names(servers)
+                        + " came back with the old members, as an observer or standalone",
+                servers);
+    }
+
+    Outcome noLeader(List<PlannedServer> servers, Duration waited) {
+        return askToRestart(
+                names(servers) + " found no leader in " + waited.toSeconds() + " s. Most likely a zoo.cfg still has old"
+                        + " server lines, or the quorum and election ports are closed between the new servers",
+                servers);
+    }
+
+    private Outcome askToRestart(String summary, List<PlannedServer> servers) {
+        return Outcome.NeedsOperator.of(
+                summary,
+                servers.stream()
+                        .map(server -> replace(server) + " Then restart it.")
+                        .toList(),
+                POLL);
+    }
+
+    private String replace(PlannedServer server) {
+        return "Replace the whole zoo.cfg of " + server.node() + " with DIR/" + server.node() + "/" + context.step()
+                + "/zoo.cfg, which 'convoy orders " + context.cluster().name() + " --write DIR' writes. The old"
+                + " server lines, peerType and dynamicConfigFile must go; delete any zoo.cfg.dynamic* file too. Keep the"
+                + " data directory and its myid.";
+    }
+
+    private static Outcome ask(String summary, String... instructions) {
+        return Outcome.NeedsOperator.of(summary, List.of(instructions), POLL);
+    }
+
+    private static String names(List<PlannedServer> servers) {
+        return servers.stream().map(PlannedServer::node).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,48 @@
+package io.convoy.kafka.zookeeper;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.KafkaStep.ForkMetadata;
+import io.convoy.plan.model.PlannedNode;
+import io.convoy.plan.model.PlannedServer;
+import io.convoy.plan.model.Step;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.OrderSource;
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.Optional;
+
+/** The configuration that the new ZooKeeper servers get in the fork. */
+@Singleton
+class ForkOrders implements OrderSource {
+
+    @Override
+    public Optional<ProvisionNodes> reconfiguration(Step step) {
+        return step instanceof ForkMetadata fork ? Optional.of(nodesOf(fork)) : Optional.empty();
+    }
+
+    static NodeOrder orderOf(Cluster cluster, ForkMetadata step, PlannedServer server) {
+        return NodeOrder.of(cluster, nodesOf(step), nodeOf(step, server));
+    }
+
+    private static ProvisionNodes nodesOf(ForkMetadata step) {
+        // Plans of earlier releases name only the members, which is not enough to start a server or to check it.
+        Map<String, String> settings = new ServerSettings(Map.of(), Map.of(), false).common();
+        settings.putAll(step.settings());
+        return new ProvisionNodes(
+                step.datacenter(),
+                MetadataServers.SOFTWARE,
+                step.version(),
+                step.servers().stream().map(server -> nodeOf(step, server)).toList(),
+                settings);
+    }
+
+    private static PlannedNode nodeOf(ForkMetadata step, PlannedServer server) {
+        return new PlannedNode(
+                server.node(),
+                step.datacenter(),
+                Optional.of(server.at().host()),
+                Optional.empty(),
+                Optional.of(server.id()));
+    }
+}

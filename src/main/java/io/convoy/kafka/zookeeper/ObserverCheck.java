@@ -1,0 +1,87 @@
+package io.convoy.kafka.zookeeper;
+
+import io.convoy.kafka.model.EnsembleConfig;
+import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.plan.model.PlannedServer;
+import io.convoy.provision.SettingsComparison;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+
+/**
+ * Compares what a new ZooKeeper server reports with its order. Pure.
+ *
+ * @param allowed those of {@link ServerSettings#COMMANDS} that it answers
+ * @param settings its answer to {@code conf}
+ */
+record ObserverCheck(PlannedServer server, Condition condition, List<String> allowed, Map<String, String> settings) {
+
+    /** Lower values than ordered refuse brokers' connections, or shorten their sessions. */
+    private static final Set<String> CRITICAL_IF_LOWER = Set.of("maxClientCnxns", "maxSessionTimeout");
+
+    void addTo(SettingsComparison comparison, Map<String, String> ordered) {
+        String node = server.node();
+        comparison.compare(
+                node,
+                ServerSettings.WHITELIST,
+                Optional.of("allowing " + String.join(", ", ServerSettings.COMMANDS)),
+                Optional.of("allowing " + String.join(", ", allowed)),
+                true);
+        EnsembleConfig members = parseMembers(settings);
+        // In an ensemble that was reconfigured before, a server that the leader does not list follows it without a
+        // vote.
+        boolean learns = condition == Condition.OBSERVER
+                || (condition == Condition.FOLLOWER && !members.voters().contains(server.id()));
+        String mode = learns ? "observer" : condition.name().toLowerCase(Locale.ROOT);
+        comparison.compare(node, "mode", Optional.of("observer"), Optional.of(mode), true);
+        if (settings.isEmpty()) {
+            comparison.notChecked(node, "its settings, because it did not answer conf");
+            return;
+        }
+        comparison.compare(node, "myid", Optional.of(Integer.toString(server.id())), effective("serverId"), true);
+        SortedSet<Integer> voters = parseMembers(ordered).voters();
+        if (!voters.isEmpty()) {
+            // An observer that does not know a voter loses the ensemble when that voter becomes leader.
+            comparison.compare(
+                    node,
+                    "the list of voters",
+                    Optional.of(voters.toString()),
+                    Optional.of(members.voters().toString()),
+                    true);
+        }
+        for (String key : ServerSettings.LIMITS) {
+            String expected = ordered.get(key);
+            if (expected != null) {
+                comparison.compare(node, key, Optional.of(expected), effective(key), isTooLow(key, expected));
+            }
+        }
+        comparison.notChecked(node, "jute.maxbuffer and other system properties, which conf does not report");
+    }
+
+    private Optional<String> effective(String key) {
+        return Optional.ofNullable(settings.get(key));
+    }
+
+    private boolean isTooLow(String key, String expected) {
+        return CRITICAL_IF_LOWER.contains(key)
+                && effective(key)
+                        .filter(actual -> limit(actual) < limit(expected))
+                        .isPresent();
+    }
+
+    /** Zero means no limit. */
+    private static long limit(String value) {
+        long number = Long.parseLong(value);
+        return number <= 0 ? Long.MAX_VALUE : number;
+    }
+
+    private static EnsembleConfig parseMembers(Map<String, String> settings) {
+        return EnsembleConfig.parse(settings.entrySet().stream()
+                .map(setting -> setting.getKey() + "=" + setting.getValue())
+                .collect(Collectors.joining("\n")));
+    }
+}
