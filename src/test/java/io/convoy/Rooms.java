@@ -135,7 +135,8 @@ final class Rooms {
             cli.server
             cli.demo                  client output server
             cli.steering              client output
-            cli.commands              client output server demo steering
+            cli.provisioning          client output
+            cli.commands              client output server demo steering provisioning
             """;
 
     static final Map<String, Set<String>> MAY_IMPORT = TABLE.lines()

@@ -2,6 +2,7 @@ package io.convoy.provision;
 
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
@@ -32,6 +33,9 @@ public final class NodePorts {
     public static final String QUORUM = "quorum";
     public static final String ELECTION = "election";
 
+    private static final String CONTROLLER = "controller";
+    private static final int DEFAULT_CONTROLLER_PORT = 9093;
+
     private static final Pattern LISTENER = Pattern.compile("\\s*([A-Za-z0-9_-]+)://.*:(\\d{1,5})\\s*");
 
     /** {@code host:quorum:election[:role][;[host:]client]}. */
@@ -52,6 +56,8 @@ public final class NodePorts {
                             .flatMap(metadata -> metadata.servers().stream());
             Stream<Endpoint> planned = cluster.target().stream().flatMap(target -> target.zookeeperServers().stream());
             portOf(node, Stream.concat(present, planned).toList()).ifPresent(port -> ports.put(CLIENT, port));
+        } else if (isDedicatedController(cluster, node)) {
+            return new TreeMap<>(Map.of(CONTROLLER, DEFAULT_CONTROLLER_PORT));
         } else if (software.equals(cluster.kind().word())) {
             List<Endpoint> endpoints = Stream.concat(
                             cluster.access().stream(), cluster.target().flatMap(Target::access).stream())
@@ -61,6 +67,15 @@ public final class NodePorts {
             cluster.access().flatMap(Access::jmx).ifPresent(jmx -> ports.put(JMX, jmx.port()));
         }
         return ports;
+    }
+
+    private static boolean isDedicatedController(Cluster cluster, PlannedNode node) {
+        Stream<Datacenter> planned = cluster.target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .map(Target.TargetDatacenter::datacenter);
+        return Stream.concat(cluster.datacenters().stream(), planned)
+                .flatMap(datacenter -> datacenter.controllerNodes(cluster.name()).stream())
+                .anyMatch(controller -> controller.name().equals(node.name()));
     }
 
     /** The ports that these settings name explicitly. */
@@ -94,6 +109,7 @@ public final class NodePorts {
         Map<String, Integer> ports = new TreeMap<>(assumed);
         if (!Set.of(CQL, STORAGE, JMX, QUORUM, ELECTION).containsAll(known.keySet())) {
             ports.remove(CLIENT);
+            ports.remove(CONTROLLER);
         }
         ports.putAll(known);
         return ports;

@@ -1,38 +1,33 @@
 package io.convoy.provision;
 
 import io.convoy.inventory.model.Cluster;
-import io.smallrye.common.annotation.Identifier;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Instance;
-import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The provisioner that the configuration names. */
-@Singleton
-public class Provisioners {
+/** Finds the provisioner of a cluster. */
+public final class Provisioners {
 
-    private final Supplier<Provisioner> chosen;
+    private final Function<Cluster, Provisioner> byCluster;
 
-    @Inject
-    Provisioners(@Any Instance<Provisioner> adapters, ProvisionSettings settings) {
-        this(() -> named(adapters, settings.adapter()));
+    private Provisioners(Function<Cluster, Provisioner> byCluster) {
+        this.byCluster = byCluster;
     }
 
-    /** For whoever has one already. */
-    public Provisioners(Supplier<Provisioner> chosen) {
-        this.chosen = chosen;
+    /** Uses one provisioner for all clusters. */
+    public Provisioners(Supplier<Provisioner> only) {
+        this.byCluster = any -> only.get();
     }
 
+    public static Provisioners selectedBy(Function<Cluster, Provisioner> selection) {
+        return new Provisioners(selection);
+    }
+
+    /**
+     * The one that {@code target.provisioner} names, or else the server's default.
+     *
+     * @throws IllegalStateException if the server has no provisioner of that name
+     */
     public Provisioner of(Cluster cluster) {
-        return chosen.get();
-    }
-
-    private static Provisioner named(Instance<Provisioner> adapters, String name) {
-        Instance<Provisioner> named = adapters.select(Identifier.Literal.of(name));
-        if (!named.isResolvable()) {
-            throw new IllegalStateException("convoy.provision.adapter is '" + name + "': write manual, command or lab");
-        }
-        return named.get();
+        return byCluster.apply(cluster);
     }
 }

@@ -8,12 +8,14 @@ import io.convoy.plan.model.PlannedNode;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Has every node of the step discarded, until none is left.
  *
- * <p>Each time before it acts, also when somebody retries, it looks anew: a node that its {@link Membership} still knows of stays as
- * it is, and all of them do while the cluster differs from its plan in a way that nobody has accepted.
+ * <p>The guard is checked before each action, also on a retry: a node that its {@link Membership} still knows stays as it is, and all
+ * nodes do while the cluster has an unaccepted difference from its plan. A node that is deleted by hand counts as gone only when it has
+ * stopped and the operator has confirmed the deletion.
  */
 @Singleton
 class RetireNodesHandler implements StatelessHandler<RetireNodes> {
@@ -41,19 +43,47 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
     private Outcome retire(RetireNodes step, StepContext context) {
         Provisioner provisioner = provisioners.of(context.cluster());
         NodeTally tally = new NodeTally();
+        boolean reliesOnConfirmation = false;
         for (PlannedNode node : step.nodes()) {
             NodeOrder order = NodeOrder.of(context.cluster(), step, node);
-            boolean isGone = provisioner.look(order) instanceof ProvisionState.Absent;
-            Optional<Outcome> obstacle = isGone ? Optional.empty() : guard.obstacle(step, context, List.of(node));
+            ProvisionState before = provisioner.look(order);
+            if (before instanceof ProvisionState.Absent) {
+                tally.add(node, before);
+                continue;
+            }
+            Optional<Outcome> obstacle = guard.obstacle(step, context, List.of(node));
             if (obstacle.isPresent()) {
                 return obstacle.get();
             }
-            tally.add(node, isGone ? new ProvisionState.Absent() : provisioner.retire(order));
+            ProvisionState after = provisioner.retire(order);
+            boolean isConfirmed = context.confirmation().isPresent()
+                    && before instanceof ProvisionState.Stopped
+                    && after instanceof ProvisionState.ActionRequired action
+                    && action.confirmable();
+            reliesOnConfirmation |= isConfirmed;
+            tally.add(node, isConfirmed ? new ProvisionState.Absent() : after);
         }
         Outcome outcome = tally.outcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
-        // Where people stop nodes, these count as gone at once, and their disks are deleted when the step is done.
-        return outcome instanceof Outcome.Done
-                ? guard.obstacle(step, context, step.nodes()).orElse(outcome)
-                : outcome;
+        if (outcome instanceof Outcome.NeedsOperator needs) {
+            // Each check of the guard reads the whole cluster, and the operator may take hours. An answer wakes the
+            // step at once.
+            return new Outcome.NeedsOperator(
+                    needs.progress(), needs.request(), settings.askAgain().multipliedBy(5));
+        }
+        if (!(outcome instanceof Outcome.Done done)) {
+            return outcome;
+        }
+        Outcome end = reliesOnConfirmation
+                ? withConfirmation(done, context.confirmation().orElseThrow())
+                : done;
+        // Data may have reached a node between the check above and its stop.
+        return guard.obstacle(step, context, step.nodes()).orElse(end);
+    }
+
+    private static Outcome withConfirmation(Outcome.Done done, String confirmation) {
+        String source = "Convoy saw only that their ports are closed. The operator confirmed the deletion: "
+                + confirmation.strip();
+        return new Outcome.Done(
+                Stream.concat(done.evidence().stream(), Stream.of(source)).toList());
     }
 }

@@ -5,6 +5,7 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The step that discards nodes, as the server has it, with the parts that a test gives it. */
@@ -28,6 +29,11 @@ public final class Retirement {
         @Override
         public Optional<List<String>> command() {
             return Optional.empty();
+        }
+
+        @Override
+        public Map<String, Named> provisioners() {
+            return Map.of();
         }
 
         @Override

@@ -17,7 +17,8 @@ public record AgendaBody(Standings standings, List<Item> items) {
     /**
      * One thing that waits for somebody.
      *
-     * @param kind ANSWER, REPAIR, RESUME, REVIEW, PLAN, WAVE, HOLD, PROGRAM or WEBHOOK
+     * @param kind ANSWER, ACT, REPAIR, RESUME, REVIEW, PLAN, WAVE, HOLD, PROGRAM or WEBHOOK
+     * @param instructions what to do by hand, in full
      * @param clusters the first of those that it is about
      * @param count how many they are
      * @param heldUp how many clusters cannot start before
@@ -27,6 +28,7 @@ public record AgendaBody(Standings standings, List<Item> items) {
             String kind,
             String act,
             String why,
+            List<String> instructions,
             String command,
             List<String> clusters,
             int count,
@@ -41,6 +43,7 @@ public record AgendaBody(Standings standings, List<Item> items) {
                     matter.kind().name(),
                     matter.act(),
                     matter.why(),
+                    matter.instructions(),
                     matter.command(),
                     matter.clusters().stream()
                             .limit(NAMED)

@@ -110,6 +110,7 @@ final class Discretion {
                 own ? told.apply(why.reason()) : CallerRights.KEPT,
                 why.keptBy(),
                 why.expectedRelease(),
-                why.expectedStart());
+                why.expectedStart(),
+                why.instructions());
     }
 }

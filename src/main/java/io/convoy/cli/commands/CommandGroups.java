@@ -10,7 +10,7 @@ import picocli.CommandLine.IHelpSectionRenderer;
 /** Lists the commands by what one wants to do. */
 final class CommandGroups implements IHelpSectionRenderer {
 
-    private static final int NAMES = 12;
+    private static final int NAMES = 13;
 
     private static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
             Map.entry("To start", List.of("demo", "up", "import", "simulate")),
@@ -18,6 +18,7 @@ final class CommandGroups implements IHelpSectionRenderer {
                     "To see the state",
                     List.of("today", "open", "status", "explain", "forecast", "get", "events", "evidence", "audit")),
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "diff")),
+            Map.entry("New nodes", List.of("orders", "provisioner")),
             Map.entry("The program", List.of("program", "wave", "calendar", "hold", "release", "skip")),
             Map.entry("Runs", List.of("watch", "pause", "resume", "answer", "retry", "rollback")));
 

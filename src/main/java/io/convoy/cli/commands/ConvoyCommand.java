@@ -3,6 +3,8 @@ package io.convoy.cli.commands;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import io.convoy.base.Refusal;
+import io.convoy.cli.provisioning.OrdersCommand;
+import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.steering.SteeringCommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,6 +25,8 @@ import picocli.CommandLine.Command;
             PlanCommand.class,
             ReviewCommand.class,
             ApproveCommand.class,
+            OrdersCommand.class,
+            ProvisionerCommand.class,
             ProgramCommand.class,
             GetCommand.class,
             StatusCommand.class,

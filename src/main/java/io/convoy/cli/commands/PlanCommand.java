@@ -73,6 +73,9 @@ final class PlanCommand implements Callable<Integer> {
         List<String> blockers = PlanWords.blockers(plan);
         session.say(blockers);
         session.list(plan.path("steps"), STEPS);
+        // The table is longer than a screen. Scripts read the first line, and people the last ones.
+        session.say(PlanWords.warnings(plan));
+        session.say(blockers);
         return blockers.isEmpty() ? 0 : BLOCKED;
     }
 

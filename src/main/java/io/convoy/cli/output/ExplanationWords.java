@@ -12,6 +12,7 @@ public final class ExplanationWords {
     public static List<String> of(JsonNode why) {
         List<String> lines = new ArrayList<>();
         lines.add(why.path("cluster").asText() + ": " + why.path("reason").asText());
+        why.path("instructions").forEach(instruction -> lines.add("  - " + instruction.asText()));
         if (why.path("expectedRelease").isTextual()) {
             lines.add("Expected release: " + Times.minute(why.path("expectedRelease")));
         }

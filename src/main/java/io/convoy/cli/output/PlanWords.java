@@ -14,9 +14,18 @@ public final class PlanWords {
 
     /** What keeps the plan from being approved, and what to do about it; empty where nothing does. */
     public static List<String> blockers(JsonNode plan) {
+        return findings(plan, "BLOCKER", "BLOCKED");
+    }
+
+    /** What a reviewer accepts by approving the plan. */
+    public static List<String> warnings(JsonNode plan) {
+        return findings(plan, "WARNING", "Warning");
+    }
+
+    private static List<String> findings(JsonNode plan, String severity, String label) {
         return StreamSupport.stream(plan.path("findings").spliterator(), false)
-                .filter(finding -> finding.path("severity").asText().equals("BLOCKER"))
-                .map(finding -> "BLOCKED: " + finding.path("subject").asText() + ": "
+                .filter(finding -> finding.path("severity").asText().equals(severity))
+                .map(finding -> label + ": " + finding.path("subject").asText() + ": "
                         + finding.path("message").asText() + " "
                         + finding.path("remedy").asText())
                 .toList();

@@ -34,6 +34,7 @@ public final class ProgressBoard {
             String whose = runs.size() > 1 ? run.path("cluster").asText() + ": " : "";
             run.path("steps").forEach(step -> tell(run.path("id").asText(), whose, step));
         }
+        runs.forEach(this::printRequest);
         if (redraws) {
             runs.forEach(run -> RunView.current(run)
                     .ifPresent(step -> draw(step, run.path("reason").asText())));
@@ -59,6 +60,28 @@ public final class ProgressBoard {
         }
     }
 
+    /** Prints what the operator has to do once and in full, also into a pipe. */
+    private void printRequest(JsonNode run) {
+        RunView.current(run)
+                .filter(step -> step.at("/progress/request").isObject())
+                .ifPresent(step -> {
+                    JsonNode request = step.at("/progress/request");
+                    List<String> lines = new ArrayList<>();
+                    request.path("instructions").forEach(instruction -> lines.add(instruction.asText()));
+                    if (lines.isEmpty()) {
+                        lines.add(step.at("/progress/detail").asText());
+                    }
+                    if (RunView.awaitsConfirmation(step)) {
+                        lines.add("Then confirm it: ./convoy answer "
+                                + run.path("cluster").asText());
+                    }
+                    String key = run.path("id").asText()
+                            + step.path("id").asText()
+                            + step.path("status").asText();
+                    lines.stream().filter(line -> told.add(key + line)).forEach(line -> out.println("  ! " + line));
+                });
+    }
+
     private void draw(JsonNode step, String reason) {
         List<String> lines = new ArrayList<>();
         JsonNode progress = step.path("progress");
@@ -74,7 +97,7 @@ public final class ProgressBoard {
                     bar(part.path("fraction")),
                     part.path("detail").asText()));
         }
-        lines.forEach(line -> out.println(clipped(line, Terminal.width() - 1)));
+        lines.forEach(line -> out.println(clipped(line.replace('\n', ' '), Terminal.width() - 1)));
         drawn += lines.size();
     }
 

@@ -91,6 +91,11 @@ public final class RunView {
                         : "";
     }
 
+    /** Whether the step waits for the operator to confirm what Convoy cannot observe. */
+    public static boolean awaitsConfirmation(JsonNode step) {
+        return step.at("/progress/request/need").asText().equals("CONFIRMATION");
+    }
+
     /** The step that is being worked at, in either direction. */
     public static Optional<JsonNode> current(JsonNode run) {
         return StreamSupport.stream(run.path("steps").spliterator(), false)

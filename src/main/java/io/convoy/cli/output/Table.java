@@ -21,7 +21,7 @@ public final class Table {
     }
 
     public void row(List<String> cells) {
-        rows.add(cells);
+        rows.add(cells.stream().map(cell -> cell.replace('\n', ' ')).toList());
     }
 
     public String fitting(int width) {

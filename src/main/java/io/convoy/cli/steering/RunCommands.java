@@ -41,7 +41,7 @@ final class RunCommands {
             description = "Undo every step of a cluster's run, the last one first.",
             mixinStandardHelpOptions = true)
     static int rollback(@Mixin MeantRun run, @Mixin Session session) {
-        return run.ask(session, "rollback", "is rolled back", "ROLLED_BACK");
+        return run.ask(session, "rollback", "begins to roll back", "ROLLED_BACK");
     }
 
     @Command(
@@ -74,7 +74,10 @@ final class RunCommands {
     private static String asking(JsonNode run) {
         String cluster = run.path("cluster").asText();
         JsonNode step = RunView.current(run)
-                .filter(current -> ASKING.contains(current.path("kind").asText()))
+                .filter(current -> ASKING.contains(
+                                current.path(current.path("status").asText().equals("UNDOING") ? "undo" : "kind")
+                                        .asText())
+                        || RunView.awaitsConfirmation(current))
                 .orElseThrow(() -> new IllegalStateException(
                         RunView.words(run) + ": no step waits for an answer now." + " " + later(run)));
         String id = step.path("id").asText();

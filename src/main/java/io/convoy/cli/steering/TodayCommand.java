@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,6 +41,17 @@ final class TodayCommand implements Callable<Integer> {
                 + clusters.path("trouble").asText() + " in trouble, "
                 + clusters.path("waiting").asText() + " waiting"));
         session.list(today.path("items"), COLUMNS);
+        today.path("items").forEach(item -> session.say(instructions(item)));
         return 0;
+    }
+
+    /** Instructions stand below the table, where no column wraps them. */
+    private static List<String> instructions(JsonNode item) {
+        List<String> lines = new ArrayList<>();
+        item.path("instructions").forEach(instruction -> lines.add("  - " + instruction.asText()));
+        if (!lines.isEmpty()) {
+            lines.addAll(0, List.of("", item.path("act").asText() + ":"));
+        }
+        return lines;
     }
 }

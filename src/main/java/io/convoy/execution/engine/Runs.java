@@ -6,6 +6,7 @@ import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.PointOfReturn;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunRequest;
@@ -111,6 +112,22 @@ public class Runs {
                         .flatMap(plan -> towards(at.direction(), plan.steps().get(at.step())))
                         .filter(Step::asksPerson)
                         .isPresent();
+    }
+
+    /** What the run's current step waits for the operator to do. */
+    @Transactional
+    public Optional<OperatorRequest> findRequest(Run run) {
+        return run.state() instanceof Active at
+                ? plans.ifReadable(run)
+                        .flatMap(plan ->
+                                findRequest(run, plan.steps().get(at.step()).id(), at.direction()))
+                : Optional.empty();
+    }
+
+    private Optional<OperatorRequest> findRequest(Run run, StepId step, Direction direction) {
+        return store.attempts(run.id(), step, direction).stream()
+                .flatMap(attempt -> attempt.findRequest(run.state()).stream())
+                .findFirst();
     }
 
     /** Grows with every move of any run. */
@@ -221,7 +238,11 @@ public class Runs {
         refuseIfFinal(run, "confirmed");
         Direction direction = run.state() instanceof Active active ? active.direction() : Direction.FORWARD;
         Optional<Step> asking = towards(direction, stepOf(run, step)).filter(Step::takesAnswer);
-        if (asking.isEmpty()) {
+        // A deletion cannot be confirmed in advance, only while the step asks for it.
+        boolean awaitsConfirmation = findRequest(run, step, direction)
+                .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
+                .isPresent();
+        if (asking.isEmpty() && !awaitsConfirmation) {
             throw Refusal.conflict("Step " + step + " does not ask for an answer"
                     + (direction == Direction.BACK ? " during the rollback" : ""));
         }

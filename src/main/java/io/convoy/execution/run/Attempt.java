@@ -111,6 +111,14 @@ public record Attempt(
         return earlier.isEmpty() ? this : with(earlier.get(earlier.size() - 1).setbacks);
     }
 
+    /** What this attempt asks of the operator, unless the run has since stopped or waits for another reason, such as a hold. */
+    public Optional<OperatorRequest> findRequest(RunState state) {
+        return progress.filter(last -> isOpen() && state.isDriven())
+                .filter(last ->
+                        !(state instanceof RunState.Waiting) || state.reason().equals(last.detail()))
+                .flatMap(Progress::request);
+    }
+
     public boolean isOpen() {
         return result.isEmpty();
     }

@@ -1,6 +1,7 @@
 package io.convoy.execution.store;
 
 import io.convoy.execution.run.Attempt;
+import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Active;
@@ -28,6 +29,13 @@ public record RunReport(Run run, List<StepReport> steps) {
     public record StepReport(PlannedStep planned, Status status, List<Attempt> attempts) {
         public StepReport {
             attempts = List.copyOf(attempts);
+        }
+
+        /** What the step asks of the operator while its run is in this state. */
+        public Optional<OperatorRequest> findRequest(RunState state) {
+            return attempts.isEmpty()
+                    ? Optional.empty()
+                    : attempts.get(attempts.size() - 1).findRequest(state);
         }
     }
 

@@ -60,6 +60,13 @@ public record ChangePlan(
         return new ChangePlan(fleet, cluster, strategy, summary, all, facts, steps, overview);
     }
 
+    /** The same plan with further facts, behind the others. */
+    public ChangePlan withFacts(List<Fact> further) {
+        List<Fact> all = new ArrayList<>(facts);
+        all.addAll(further);
+        return new ChangePlan(fleet, cluster, strategy, summary, findings, all, steps, overview);
+    }
+
     /** The sum of the steps' expected durations. */
     public Duration expected() {
         return steps.stream().map(PlannedStep::expected).reduce(Duration.ZERO, Duration::plus);

@@ -10,7 +10,9 @@ import io.convoy.inventory.model.Counted;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Finding;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What people ask of plans: make, find, compare, approve. */
 @ApplicationScoped
@@ -31,13 +34,21 @@ public class Plans {
     private final PlanStore store;
     private final ApprovalStore approvals;
     private final PlanLedger ledger;
+    private final List<PlanCheck> checks;
 
-    Plans(InventoryStore inventory, Planners planners, PlanStore store, ApprovalStore approvals, PlanLedger ledger) {
+    Plans(
+            InventoryStore inventory,
+            Planners planners,
+            PlanStore store,
+            ApprovalStore approvals,
+            PlanLedger ledger,
+            @All List<PlanCheck> checks) {
         this.inventory = inventory;
         this.planners = planners;
         this.store = store;
         this.approvals = approvals;
         this.ledger = ledger;
+        this.checks = checks;
     }
 
     /**
@@ -52,7 +63,10 @@ public class Plans {
     public Made make(ClusterName name, Actor by) {
         StoredCluster stored = inventory.get(name);
         ChangePlan plan = planners.of(stored.cluster()).plan(stored.fleet(), stored.cluster());
-        return ledger.keep(plan, by);
+        List<Finding> further = checks.stream()
+                .flatMap(check -> check.check(stored.cluster(), plan).stream())
+                .toList();
+        return ledger.keep(plan.with(further).withFacts(ProvisioningFacts.of(stored.cluster())), by);
     }
 
     /** Looks at the cluster and says who uses it now, one line each; absent where nobody can tell. Outside any transaction. */
@@ -162,7 +176,10 @@ public class Plans {
 
     private StalenessVerdict staleness(PlanRevision revision) {
         Cluster cluster = inventory.get(revision.cluster()).cluster();
-        return StalenessVerdict.of(revision.plan().facts(), planners.of(cluster).facts(cluster));
+        List<Fact> now = Stream.concat(
+                        planners.of(cluster).facts(cluster).stream(), ProvisioningFacts.of(cluster).stream())
+                .toList();
+        return StalenessVerdict.of(revision.plan().facts(), now);
     }
 
     private static void refuseOtherDigest(PlanRevision plan, Digest digest) {

@@ -1,6 +1,7 @@
 package io.convoy.ui.runs;
 
 import io.convoy.api.runs.StepView;
+import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why it stands as it does, as far as the reader may know; may be empty
  * @param question that it asks a person now; null for none
+ * @param instructions what its step waits for the operator to do
  * @param shown the phase whose steps are listed
  */
 record RunView(
@@ -24,6 +26,7 @@ record RunView(
         String reason,
         @Nullable StepRow present,
         @Nullable Question question,
+        List<String> instructions,
         List<PhaseView> phases,
         PhaseView shown,
         List<RunAct> acts) {
@@ -44,6 +47,9 @@ record RunView(
                 reason,
                 at.map(step -> new StepRow(StepView.of(step, now))).orElse(null),
                 at.flatMap(step -> question(report.run(), step)).orElse(null),
+                at.flatMap(step -> step.findRequest(report.run().state()))
+                        .map(OperatorRequest::instructions)
+                        .orElse(List.of()),
                 phases,
                 shown,
                 RunAct.of(report));
@@ -67,6 +73,14 @@ record RunView(
     }
 
     private static Optional<Question> question(Run run, StepReport at) {
+        if (at.findRequest(run.state())
+                .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
+                .isPresent()) {
+            return Optional.of(new Question(
+                    at.planned().id().value(),
+                    "Are these nodes deleted, with their data?",
+                    "Convoy sees only whether their ports are closed."));
+        }
         boolean back = run.state() instanceof RunState.Active active && active.direction() == RunState.Direction.BACK;
         Optional<Step> step =
                 back ? at.planned().undo().step() : Optional.of(at.planned().apply());

@@ -15,6 +15,7 @@ record MatterRow(AgendaBody.Item item) {
     private static final Map<String, Look> LOOKS = Map.of(
             "REPAIR", new Look("attention", "bad", "In trouble"),
             "ANSWER", new Look("question", "warn", "Question"),
+            "ACT", new Look("question", "warn", "By hand"),
             "RESUME", new Look("paused", "warn", "Paused"),
             "HOLD", new Look("held", "warn", "Held"),
             "PROGRAM", new Look("attention", "warn", "Never starts"),

@@ -2,6 +2,7 @@ package io.convoy.wave.people;
 
 import io.convoy.base.ClusterName;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param expectedRelease when what keeps it lets go by itself, where that is known
  * @param expectedStart when it starts if every step ahead takes what is expected and people do their part; empty once it has
  *     started, and where that never comes
+ * @param instructions what its run waits for the operator to do, in full
  */
 public record Explanation(
         ClusterName cluster,
@@ -19,7 +21,8 @@ public record Explanation(
         String reason,
         Optional<String> keptBy,
         Optional<Instant> expectedRelease,
-        Optional<Instant> expectedStart) {
+        Optional<Instant> expectedStart,
+        List<String> instructions) {
 
     Explanation(
             ClusterName cluster,
@@ -27,10 +30,10 @@ public record Explanation(
             String reason,
             Optional<String> keptBy,
             Optional<Instant> expectedRelease) {
-        this(cluster, moving, reason, keptBy, expectedRelease, Optional.empty());
+        this(cluster, moving, reason, keptBy, expectedRelease, Optional.empty(), List.of());
     }
 
     Explanation starting(Optional<Instant> expected) {
-        return new Explanation(cluster, moving, reason, keptBy, expectedRelease, expected);
+        return new Explanation(cluster, moving, reason, keptBy, expectedRelease, expected, instructions);
     }
 }

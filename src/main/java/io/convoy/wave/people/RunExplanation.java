@@ -1,10 +1,13 @@
 package io.convoy.wave.people;
 
 import io.convoy.base.DurationWords;
+import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport.Status;
 import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.Step;
 import io.convoy.program.decide.WithholdReason;
 import java.util.Optional;
 
@@ -62,12 +65,24 @@ final class RunExplanation {
                     Optional.of(keeper.get().kind()),
                     keeper.get().release());
         }
-        String at = step.map(one ->
-                        "step " + one.planned().id() + ", " + one.planned().title())
+        boolean isBack = run.state() instanceof RunState.Active active && active.direction() == RunState.Direction.BACK;
+        String at = step.map(one -> (isBack ? "the undo of step " : "step ")
+                        + one.planned().id() + ", " + one.planned().title())
                 .orElse("its first step");
-        if (step.filter(one -> one.planned().apply().asksPerson()).isPresent()) {
+        Optional<Step> current = step.flatMap(one ->
+                isBack ? one.planned().undo().step() : Optional.of(one.planned().apply()));
+        if (current.filter(Step::asksPerson).isPresent()) {
+            // The command refuses to pass the point of no return unless the step is named.
+            String named = current.get() instanceof GeneralStep.PointOfNoReturn
+                    ? " " + step.orElseThrow().planned().id()
+                    : "";
             return still(
-                    "It waits at " + at + said + "; ./convoy answer " + cluster + " says yes", Optional.of("ASKS"));
+                    "It waits at " + at + said + "; ./convoy answer " + cluster + named + " says yes",
+                    Optional.of("ASKS"));
+        }
+        Optional<OperatorRequest> request = step.flatMap(one -> one.findRequest(run.state()));
+        if (request.isPresent()) {
+            return awaitingOperator(at, request.get());
         }
         boolean begun = step.filter(one -> one.status() != Status.PENDING).isPresent();
         if (run.state() instanceof RunState.Waiting waiting && !begun) {
@@ -79,7 +94,31 @@ final class RunExplanation {
                     Optional.of(waiting.until()));
         }
         return new Explanation(
-                run.cluster(), true, "It is moving, at " + at + said, Optional.empty(), Optional.empty());
+                run.cluster(),
+                true,
+                (isBack ? "It is rolling back, at " : "It is moving, at ") + at + said,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private Explanation awaitingOperator(String at, OperatorRequest request) {
+        String reason =
+                switch (request.need()) {
+                    case CORRECTION -> "It is blocked at " + at + said;
+                    case ACTION -> "It waits for the operator at " + at + said;
+                    case CONFIRMATION ->
+                        "It waits for the operator at " + at + said + "; when that is done, ./convoy answer " + cluster
+                                + " confirms it";
+                };
+        String keptBy = request.need() == OperatorRequest.Need.CORRECTION ? "BLOCKED" : "OPERATOR";
+        return new Explanation(
+                run.cluster(),
+                false,
+                reason,
+                Optional.of(keptBy),
+                Optional.empty(),
+                Optional.empty(),
+                request.instructions());
     }
 
     private Explanation still(String reason, Optional<String> keptBy) {

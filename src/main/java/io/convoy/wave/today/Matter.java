@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param run that it is about, if it is about one
  * @param act what somebody is to do, as an imperative
  * @param why in one sentence
+ * @param instructions what to do by hand, in full; mostly none
  * @param command that does it, or that shows what has to be known first
  * @param since when it waits; empty where nobody has written that down
  */
@@ -24,6 +25,7 @@ public record Matter(
         Optional<RunId> run,
         String act,
         String why,
+        List<String> instructions,
         String command,
         Optional<Instant> since,
         HeldUp heldUp) {
@@ -32,6 +34,8 @@ public record Matter(
     public enum Kind {
         /** A run has a question. */
         ANSWER,
+        /** A run waits for the operator to start, stop, reconfigure or delete nodes. */
+        ACT,
         /** A run cannot go on by itself. */
         REPAIR,
         /** Somebody has paused a run. */
@@ -52,5 +56,20 @@ public record Matter(
 
     public Matter {
         clusters = List.copyOf(clusters);
+        instructions = List.copyOf(instructions);
+    }
+
+    /** A matter without instructions. */
+    Matter(
+            Kind kind,
+            List<ClusterName> clusters,
+            Optional<String> wave,
+            Optional<RunId> run,
+            String act,
+            String why,
+            String command,
+            Optional<Instant> since,
+            HeldUp heldUp) {
+        this(kind, clusters, wave, run, act, why, List.of(), command, since, heldUp);
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.wave.today;
 
+import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.program.decide.Roster;
@@ -18,20 +19,41 @@ final class RunMatters {
         this.followers = followers;
     }
 
-    /** @param asks whether the step at which it stands has a question for a person */
-    Optional<Matter> of(Run run, boolean asks) {
+    /**
+     * What the run needs from a person, if anything.
+     *
+     * @param asks whether the step at which it stands has a question for a person
+     * @param request what that step waits for the operator to do
+     */
+    Optional<Matter> of(Run run, boolean asks, Optional<OperatorRequest> request) {
         if (run.state() instanceof RunState.NeedsAttention) {
             return Optional.of(matter(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot go on", "explain"));
         }
         if (run.state() instanceof RunState.Paused) {
             return Optional.of(matter(run, Kind.RESUME, "Resume " + run.cluster() + ", or roll it back", "resume"));
         }
-        return run.state() instanceof RunState.Waiting && asks
-                ? Optional.of(matter(run, Kind.ANSWER, "Answer the question of " + run.cluster(), "answer"))
-                : Optional.empty();
+        if (asks && (run.state() instanceof RunState.Waiting || request.isPresent())) {
+            return Optional.of(matter(run, Kind.ANSWER, "Answer the question of " + run.cluster(), "answer"));
+        }
+        return request.map(wanted -> switch (wanted.need()) {
+            case CORRECTION -> matter(run, Kind.REPAIR, "Correct what blocks " + run.cluster(), "explain");
+            case ACTION ->
+                matter(run, Kind.ACT, "Work on the nodes of " + run.cluster(), "watch", wanted.instructions());
+            case CONFIRMATION ->
+                matter(
+                        run,
+                        Kind.ACT,
+                        "Delete nodes of " + run.cluster() + ", then confirm it",
+                        "answer",
+                        wanted.instructions());
+        });
     }
 
     private Matter matter(Run run, Kind kind, String act, String command) {
+        return matter(run, kind, act, command, List.of());
+    }
+
+    private Matter matter(Run run, Kind kind, String act, String command, List<String> instructions) {
         return new Matter(
                 kind,
                 List.of(run.cluster()),
@@ -39,6 +61,7 @@ final class RunMatters {
                 Optional.of(run.id()),
                 act,
                 run.state().reason(),
+                instructions,
                 "./convoy " + command + " " + run.cluster(),
                 Optional.of(run.changedAt()),
                 roster.find(run.cluster())

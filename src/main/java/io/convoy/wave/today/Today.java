@@ -62,7 +62,8 @@ public class Today {
                 .map(Withheld.class::cast)
                 .toList();
         List<Matter> matters = Stream.of(
-                        runs.active().stream().flatMap(run -> ofRuns.of(run, runs.asksPerson(run)).stream()),
+                        runs.active().stream()
+                                .flatMap(run -> ofRuns.of(run, runs.asksPerson(run), runs.findRequest(run)).stream()),
                         new PlanMatters(plans.planned(), followers).of(roster, situation),
                         new ProgramMatters(roster, situation, followers).of(withheld),
                         subscribers.reports().stream().flatMap(report -> ofSubscriber(report).stream()))

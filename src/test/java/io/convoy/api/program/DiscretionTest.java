@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
 import io.convoy.wave.people.Explanation;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,12 @@ class DiscretionTest {
 
     private static Explanation explanation(String kind) {
         return new Explanation(
-                new ClusterName("orders"), false, "A secret", Optional.of(kind), Optional.empty(), Optional.empty());
+                new ClusterName("orders"),
+                false,
+                "A secret",
+                Optional.of(kind),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 }

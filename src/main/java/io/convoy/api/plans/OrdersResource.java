@@ -1,0 +1,71 @@
+package io.convoy.api.plans;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.convoy.api.http.Needs;
+import io.convoy.api.http.Page;
+import io.convoy.api.http.Paging;
+import io.convoy.api.inventory.Clusters;
+import io.convoy.identity.roles.Permission;
+import io.convoy.provision.files.OrderDocument;
+import io.convoy.provision.orders.PlanOrders;
+import io.convoy.provision.orders.PlanOrders.PlannedOrder;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The orders for a cluster's new nodes. */
+@Path("/api/v1/clusters/{name}/orders")
+@Tag(name = "Plans")
+class OrdersResource {
+
+    private final Clusters clusters;
+    private final PlanOrders orders;
+
+    OrdersResource(Clusters clusters, PlanOrders orders) {
+        this.clusters = clusters;
+        this.orders = orders;
+    }
+
+    /**
+     * An order, and where it comes from.
+     *
+     * @param action {@code start}, or {@code reconfigure} for a node that an earlier step has started
+     * @param blocked whether the plan has blockers, so that the order may be incomplete
+     */
+    public record OrderBody(
+            int planRevision,
+            boolean blocked,
+            String step,
+            String action,
+            @JsonUnwrapped OrderDocument order) {
+
+        static OrderBody of(PlannedOrder planned) {
+            return new OrderBody(
+                    planned.plan().revision(),
+                    planned.plan().plan().isBlocked(),
+                    planned.step().value(),
+                    planned.reconfigures() ? "reconfigure" : "start",
+                    OrderDocument.of(planned.order()));
+        }
+    }
+
+    @GET
+    @Needs(Permission.FLEET_READ)
+    @Operation(
+            summary = "What each new node needs: placement, version, ports, settings and configuration files",
+            description = "From the plan of the cluster's run, or else from its newest plan. Secrets are references.")
+    public Page<OrderBody> list(
+            @PathParam("name") String name,
+            @QueryParam("limit") @Nullable String limit,
+            @QueryParam("after") @Nullable String after) {
+        Page<PlannedOrder> page = Paging.of(limit, after)
+                .of(
+                        orders.of(clusters.named(name).cluster()),
+                        planned -> planned.step() + "/" + planned.order().node());
+        return new Page<>(page.items().stream().map(OrderBody::of).toList(), page.next());
+    }
+}

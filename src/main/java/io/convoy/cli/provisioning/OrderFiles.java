@@ -1,0 +1,95 @@
+package io.convoy.cli.provisioning;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Writes orders into a directory, in the layout that {@code docs/provisioning.md} describes. */
+final class OrderFiles {
+
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    /** The API adds these to an order; a provisioning program does not get them. */
+    private static final List<String> PLAN_FIELDS = List.of("planRevision", "blocked", "step", "action");
+
+    private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
+    private static final Pattern JINJA = Pattern.compile("\\{[{%#]");
+
+    private OrderFiles() {}
+
+    /** Returns the files that were written. Existing files of the same names are replaced. */
+    static List<Path> write(JsonNode orders, Path directory) throws IOException {
+        Map<Path, String> files = new LinkedHashMap<>();
+        ObjectNode groups = JSON.objectNode();
+        ObjectNode nodes = JSON.objectNode();
+        for (JsonNode item : orders) {
+            ObjectNode order = item.<ObjectNode>deepCopy().remove(PLAN_FIELDS);
+            String node = order.path("node").asText();
+            Path folder = resolve(directory, node);
+            if (item.path("action").asText().equals("start")) {
+                nodes.set(node, order);
+                groups.withObjectProperty(order.path("software").asText().replace('-', '_'))
+                        .withObjectProperty("hosts")
+                        .set(node, hostVariables(order));
+            } else {
+                folder = resolve(folder, item.path("step").asText());
+            }
+            for (Map.Entry<String, JsonNode> file : order.path("files").properties()) {
+                files.put(resolve(folder, file.getKey()), file.getValue().asText());
+            }
+            files.put(folder.resolve("order.json"), pretty(order));
+        }
+        files.put(directory.resolve("ansible-inventory.json"), pretty(groups));
+        files.put(
+                directory.resolve("convoy.auto.tfvars.json"),
+                pretty(JSON.objectNode().set("nodes", nodes)));
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            Files.createDirectories(file.getKey().toAbsolutePath().getParent());
+            Files.writeString(file.getKey(), file.getValue());
+        }
+        return List.copyOf(files.keySet());
+    }
+
+    private static ObjectNode hostVariables(JsonNode order) {
+        ObjectNode variables = JSON.objectNode();
+        if (order.path("address").isTextual()) {
+            variables.set("ansible_host", order.path("address"));
+        }
+        return variables.set("convoy_order", protectFromTemplating(order));
+    }
+
+    /** Ansible evaluates every text that looks like a template, unless it is marked. */
+    private static JsonNode protectFromTemplating(JsonNode value) {
+        if (value.isObject()) {
+            ObjectNode copy = JSON.objectNode();
+            value.properties().forEach(entry -> copy.set(entry.getKey(), protectFromTemplating(entry.getValue())));
+            return copy;
+        }
+        if (value.isArray()) {
+            ArrayNode copy = JSON.arrayNode();
+            value.forEach(element -> copy.add(protectFromTemplating(element)));
+            return copy;
+        }
+        return JINJA.matcher(value.asText()).find() ? JSON.objectNode().set("__ansible_unsafe", value) : value;
+    }
+
+    /** Names come from the server, which must not choose places outside the directory. */
+    private static Path resolve(Path folder, String name) throws IOException {
+        if (!FILE_NAME.matcher(name).matches()) {
+            throw new IOException("'" + name + "' is not a plain file name");
+        }
+        return folder.resolve(name);
+    }
+
+    private static String pretty(JsonNode value) {
+        return value.toPrettyString() + "\n";
+    }
+}

@@ -1,0 +1,99 @@
+package io.convoy.cli.provisioning;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.Pages;
+import io.convoy.cli.client.UrlText;
+import io.convoy.cli.output.Column;
+import io.convoy.cli.output.Session;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists the orders for a cluster's new nodes, or writes them as files. */
+@Command(
+        name = "orders",
+        description = "Show what the new nodes of a cluster need, or write their configuration files.",
+        footer = {
+            "",
+            "The orders come from the plan of the cluster's run, or else from its newest plan.",
+            "Exit code 2 if that plan is blocked; nothing is written then."
+        },
+        mixinStandardHelpOptions = true)
+public final class OrdersCommand implements Callable<Integer> {
+
+    private static final int BLOCKED = 2;
+
+    private static final List<Column> COLUMNS = List.of(
+            Column.at("node", "/node"),
+            Column.at("action", "/action"),
+            Column.at("address", "/address"),
+            Column.at("software", "/software"),
+            Column.at("version", "/version"),
+            Column.at("provider", "/placement/provider"),
+            Column.at("region", "/placement/region"),
+            Column.at("rack", "/placement/rack"),
+            Column.at("machine type", "/placement/nodeSize"),
+            Column.by("ports", OrdersCommand::listPorts),
+            Column.at("step", "/step").onlyWide());
+
+    @Parameters(paramLabel = "CLUSTER")
+    String cluster;
+
+    @Option(
+            names = "--write",
+            paramLabel = "DIR",
+            description = "Write each node's files to DIR/NODE, and variables for Ansible and OpenTofu to DIR.")
+    @Nullable
+    Path directory;
+
+    @Mixin
+    Session session;
+
+    @Override
+    public Integer call() {
+        JsonNode orders = Pages.all(session.convoy(), "/clusters/" + UrlText.of(cluster) + "/orders");
+        session.list(orders, COLUMNS);
+        if (orders.path(0).path("blocked").asBoolean()) {
+            session.err()
+                    .println("The plan of " + cluster + " is blocked, so these orders may be incomplete"
+                            + (directory == null ? "" : " and were not written") + ": ./convoy plan " + cluster
+                            + " shows why");
+            return BLOCKED;
+        }
+        if (directory != null) {
+            write(orders, directory);
+        }
+        return 0;
+    }
+
+    private void write(JsonNode orders, Path target) {
+        try {
+            OrderFiles.write(orders, target).forEach(file -> session.err().println("Written: " + file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "The orders of " + cluster + " cannot be written to " + target + ": " + e, e);
+        }
+        Set<String> secrets = new TreeSet<>();
+        orders.forEach(
+                order -> order.path("secrets").forEach(reference -> secrets.add("${" + reference.asText() + "}")));
+        if (!secrets.isEmpty()) {
+            session.err().println("Replace these references when you install the files: " + String.join(", ", secrets));
+        }
+    }
+
+    private static String listPorts(JsonNode order) {
+        return order.path("ports").properties().stream()
+                .map(port -> port.getKey() + "=" + port.getValue().asText())
+                .collect(Collectors.joining(" "));
+    }
+}

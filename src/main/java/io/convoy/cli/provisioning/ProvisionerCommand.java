@@ -1,0 +1,95 @@
+package io.convoy.cli.provisioning;
+
+import io.convoy.base.DurationWords;
+import io.convoy.cli.client.Patience;
+import io.convoy.provision.adapters.ConfiguredPrograms;
+import io.convoy.provision.adapters.ProtocolCheck;
+import io.quarkus.runtime.configuration.ConfigUtils;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Commands about provisioning programs. */
+@Command(
+        name = "provisioner",
+        description = "Test a program that starts and deletes nodes.",
+        subcommands = ProvisionerCommand.Check.class,
+        mixinStandardHelpOptions = true)
+public final class ProvisionerCommand {
+
+    /** Runs in this process, so that a program can be tested before the server is restarted with it. */
+    @Command(
+            name = "check",
+            description = "Test a provisioner against the protocol.",
+            footer = {
+                "",
+                "Run it where the server runs, with the server's environment; the server itself is not asked.",
+                "Without --lifecycle it only calls 'look', and changes nothing.",
+                "Exit code 1 if the program breaks the protocol."
+            },
+            mixinStandardHelpOptions = true)
+    static final class Check implements Callable<Integer> {
+
+        private static final Duration POLL = Duration.ofMillis(500);
+
+        @Parameters(
+                paramLabel = "NAME",
+                description = "As in convoy.provision.provisioners.NAME.command, or 'command'.")
+        String name;
+
+        @Option(
+                names = "--order",
+                paramLabel = "FILE",
+                description =
+                        "An order.json that ./convoy orders --write has written, for a node that does not exist yet.")
+        @Nullable
+        Path orderFile;
+
+        @Option(
+                names = "--lifecycle",
+                description = "Really create the node of --order, stop it, start it again and DELETE it.")
+        boolean lifecycle;
+
+        @Option(
+                names = "--wait",
+                paramLabel = "DURATION",
+                defaultValue = "15m",
+                description = "How long the node may take to reach each state (default: ${DEFAULT-VALUE}).")
+        String wait;
+
+        @Spec
+        CommandSpec spec;
+
+        @Override
+        public Integer call() {
+            if (lifecycle && orderFile == null) {
+                throw new ParameterException(
+                        spec.commandLine(), "--lifecycle creates a real node: name its order with --order FILE");
+            }
+            PrintWriter out = spec.commandLine().getOut();
+            ProtocolCheck check = new ProtocolCheck(
+                    new ConfiguredPrograms(ConfigUtils.configBuilder().build(), System.getenv()).named(name),
+                    orderFile == null ? ProtocolCheck.sampleOrder() : ProtocolCheck.readOrder(orderFile),
+                    line -> {
+                        out.println(line);
+                        out.flush();
+                    });
+            boolean passed = lifecycle
+                    ? check.checkLifecycle(DurationWords.parse(wait), Clock.systemUTC(), () -> Patience.pause(POLL))
+                    : check.checkLook();
+            out.println("Provisioner " + name + (passed ? " passed" : " failed")
+                    + (passed && !lifecycle ? "; --lifecycle also tests provide, stop and retire" : ""));
+            out.flush();
+            return passed ? 0 : 1;
+        }
+    }
+}

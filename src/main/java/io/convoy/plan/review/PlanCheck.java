@@ -1,0 +1,12 @@
+package io.convoy.plan.review;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
+import java.util.List;
+
+/** Checks every new plan against something that planners do not know, such as the server's configuration. */
+public interface PlanCheck {
+
+    List<Finding> check(Cluster cluster, ChangePlan plan);
+}

@@ -1,0 +1,91 @@
+package io.convoy.provision.adapters;
+
+import io.convoy.base.SecretReference;
+import io.quarkus.runtime.configuration.DurationConverter;
+import io.smallrye.config.Expressions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Reads provisioning programs from the server's configuration.
+ *
+ * <p>It asks for each key by name instead of going through {@link ProvisionSettings#provisioners}: a mapping cannot tell from {@code
+ * CONVOY_PROVISION_PROVISIONERS_GCP_EU_COMMAND} that the name is {@code gcp-eu}, and {@code convoy provisioner check} has no mappings.
+ */
+public final class ConfiguredPrograms {
+
+    /** The name of the program in {@code convoy.provision.command}. */
+    static final String UNNAMED = "command";
+
+    private static final String PREFIX = "convoy.provision.";
+
+    /** A variable that a setting names as {@code env:NAME} or {@code ${NAME}}. */
+    private static final Pattern VARIABLE = Pattern.compile("(?:env:|\\$\\{)([A-Za-z_][A-Za-z0-9_]*)");
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Config config;
+    private final Map<String, String> serverEnvironment;
+
+    public ConfiguredPrograms(Config config, Map<String, String> serverEnvironment) {
+        this.config = config;
+        this.serverEnvironment = serverEnvironment;
+    }
+
+    /**
+     * The program of this name.
+     *
+     * @throws IllegalStateException if none is configured; the message names the missing setting
+     */
+    public ProvisionerProgram named(String name) {
+        String key = PREFIX + "provisioners." + name + ".";
+        Duration defaultTimeout = duration(PREFIX + "command-timeout").orElse(DEFAULT_TIMEOUT);
+        return list(key + "command")
+                .map(command -> new ProvisionerProgram(
+                        command,
+                        ProgramEnvironment.listed(list(key + "environment").orElse(List.of()), serverEnvironment),
+                        duration(key + "timeout").orElse(defaultTimeout)))
+                .or(() -> list(PREFIX + "command")
+                        .filter(any -> name.equals(UNNAMED))
+                        .map(command -> new ProvisionerProgram(command, inheritedEnvironment(), defaultTimeout)))
+                .orElseThrow(() -> missing(name, name.equals(UNNAMED) ? PREFIX + "command" : key + "command"));
+    }
+
+    private ProgramEnvironment inheritedEnvironment() {
+        Set<String> references = Expressions.withoutExpansion(() -> StreamSupport.stream(
+                        config.getPropertyNames().spliterator(), false)
+                .filter(key -> key.startsWith("convoy.") || key.startsWith("CONVOY_") || key.startsWith("quarkus."))
+                .flatMap(key -> Stream.ofNullable(config.getConfigValue(key).getValue()))
+                .flatMap(value -> VARIABLE.matcher(value).results())
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet()));
+        return ProgramEnvironment.inherited(
+                serverEnvironment, name -> references.contains(name) || isAllowedAsSecret(name));
+    }
+
+    private static boolean isAllowedAsSecret(String variable) {
+        return SecretReference.isValid("env:" + variable) && new SecretReference("env:" + variable).isAllowed();
+    }
+
+    private Optional<List<String>> list(String key) {
+        return config.getOptionalValues(key, String.class);
+    }
+
+    private Optional<Duration> duration(String key) {
+        return config.getOptionalValue(key, String.class).map(DurationConverter::parseDuration);
+    }
+
+    private static IllegalStateException missing(String name, String key) {
+        return new IllegalStateException("There is no provisioner '" + name + "': set " + key + " (as a variable: "
+                + key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_") + ") in the server's configuration");
+    }
+}

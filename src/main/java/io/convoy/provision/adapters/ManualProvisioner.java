@@ -1,0 +1,157 @@
+package io.convoy.provision.adapters;
+
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.NodePorts;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.ProvisionState.ActionRequired;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.files.OrderDocument;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the operator what to do, and observes the result on the node's ports.
+ *
+ * <p>A closed port shows only that a node does not serve. It may still have its data, so this provisioner never reports it as absent.
+ */
+final class ManualProvisioner implements Provisioner {
+
+    /** Servers log an error for each connection to these ports that does not speak their internal protocol. */
+    private static final Set<String> INTERNAL_PORTS = Set.of(NodePorts.STORAGE, NodePorts.QUORUM, NodePorts.ELECTION);
+
+    private final Duration connectTimeout;
+
+    ManualProvisioner(Duration connectTimeout) {
+        this.connectTimeout = connectTimeout;
+    }
+
+    /** A decommissioned Cassandra node closes every port but JMX, so JMX counts here. */
+    @Override
+    public ProvisionState look(NodeOrder order) {
+        return probe(order, probedPorts(order, true));
+    }
+
+    @Override
+    public ProvisionState provide(NodeOrder order) {
+        return awaitStart(
+                order,
+                "Start " + order.software() + " " + order.version() + " as " + identify(order) + " in "
+                        + describe(order.placement()) + "." + describeFiles(order));
+    }
+
+    @Override
+    public ProvisionState reconfigure(NodeOrder order) {
+        return awaitStart(
+                order,
+                "Reconfigure " + identify(order)
+                        + " and start it again on its data. Replace each file as a whole; keep no"
+                        + " line of the old one." + describeReplacement(order));
+    }
+
+    @Override
+    public ProvisionState stop(NodeOrder order) {
+        ProvisionState seen = look(order);
+        return seen instanceof ProvisionState.Present
+                ? new ActionRequired(
+                        "Stop " + order.software() + " on " + identify(order)
+                                + " and keep its data. Convoy waits until "
+                                + listPorts(probedPorts(order, true), " and ") + " is closed.",
+                        false)
+                : seen;
+    }
+
+    @Override
+    public ProvisionState retire(NodeOrder order) {
+        ProvisionState seen = look(order);
+        if (seen instanceof ProvisionState.Failed) {
+            return seen;
+        }
+        String ports = listPorts(probedPorts(order, true), " or ");
+        String observed = seen instanceof ProvisionState.Present
+                ? "It still answers on " + ports + "."
+                : "It does not answer on " + ports + ", which does not show that it is deleted.";
+        return new ActionRequired(
+                "Stop " + order.software() + " on " + identify(order) + " and delete its data. " + observed, true);
+    }
+
+    private ProvisionState awaitStart(NodeOrder order, String instruction) {
+        Set<Integer> ports = probedPorts(order, false);
+        ProvisionState seen = probe(order, ports);
+        return seen instanceof ProvisionState.Stopped
+                ? new ActionRequired(
+                        instruction + " Convoy waits until it answers on " + listPorts(ports, " or ") + ".", false)
+                : seen;
+    }
+
+    private ProvisionState probe(NodeOrder order, Set<Integer> ports) {
+        if (order.address().isEmpty()) {
+            return new ProvisionState.Failed("Node " + order.node()
+                    + " has no address in the inventory: add it there, so that Convoy can see when the node is up");
+        }
+        String address = order.address().get();
+        return ports.stream().anyMatch(port -> isOpen(address, port))
+                ? new ProvisionState.Present(address)
+                : new ProvisionState.Stopped(address);
+    }
+
+    private static Set<Integer> probedPorts(NodeOrder order, boolean withJmx) {
+        return order.ports().entrySet().stream()
+                .filter(port -> !INTERNAL_PORTS.contains(port.getKey()))
+                .filter(port -> withJmx || !port.getKey().equals(NodePorts.JMX))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean isOpen(String address, int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address, port), (int) connectTimeout.toMillis());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String identify(NodeOrder order) {
+        return order.node()
+                + order.address().map(address -> " (" + address + ")").orElse("");
+    }
+
+    private static String describe(NodeOrder.Placement placement) {
+        return "datacenter " + placement.datacenter() + ", rack " + placement.rack()
+                + placement.provider().map(provider -> ", provider " + provider).orElse("")
+                + placement.region().map(region -> ", region " + region).orElse("")
+                + placement.nodeSize().map(size -> ", machine type " + size).orElse("");
+    }
+
+    private static String describeFiles(NodeOrder order) {
+        OrderDocument document = OrderDocument.of(order);
+        return " Use " + String.join(", ", document.files().keySet()) + " from DIR/" + order.node()
+                + ", which './convoy orders " + order.cluster() + " --write DIR' writes." + describeSecrets(document);
+    }
+
+    private static String describeReplacement(NodeOrder order) {
+        OrderDocument document = OrderDocument.of(order);
+        return " './convoy orders " + order.cluster() + " --write DIR' writes the new "
+                + String.join(", ", document.files().keySet()) + " into the directory below DIR/" + order.node()
+                + " that has this step's id." + describeSecrets(document);
+    }
+
+    private static String describeSecrets(OrderDocument document) {
+        return document.secrets().isEmpty()
+                ? ""
+                : document.secrets().stream()
+                        .map(reference -> "${" + reference + "}")
+                        .collect(Collectors.joining(
+                                ", ", " In the files, replace these references with the secrets: ", "."));
+    }
+
+    private static String listPorts(Set<Integer> ports, String conjunction) {
+        return ports.stream().map(port -> "port " + port).collect(Collectors.joining(conjunction));
+    }
+}

@@ -1,0 +1,85 @@
+package io.convoy.provision.adapters;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The environment variables that a provisioning program gets. */
+final class ProgramEnvironment {
+
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(PASS|SECRET|TOKEN|KEY|CREDENTIAL).*");
+
+    /** Quarkus' settings hold the database's login, and options for the JVM may hold any setting. */
+    private static final Pattern SERVER_SETTINGS =
+            Pattern.compile("QUARKUS_.*|CONVOY_JAVA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
+
+    /** These are no secrets, even where {@code convoy.secrets.environment} lets inventories name every variable. */
+    private static final Set<String> BASIC = Set.of("PATH", "HOME", "USER", "LANG", "TZ", "TMPDIR");
+
+    /** Masking a shorter value would make the text unreadable. */
+    private static final int SHORTEST_MASKED = 4;
+
+    private final Map<String, String> variables;
+
+    private ProgramEnvironment(Map<String, String> variables) {
+        this.variables = Map.copyOf(variables);
+    }
+
+    /** Only what is listed: {@code NAME} passes the server's variable on if it is set, and {@code NAME=value} sets one. */
+    static ProgramEnvironment listed(List<String> entries, Map<String, String> server) {
+        Map<String, String> variables = new HashMap<>();
+        for (String entry : entries) {
+            String[] parts = entry.strip().split("=", 2);
+            String value = parts.length == 2 ? parts[1] : server.get(parts[0]);
+            if (value != null) {
+                variables.put(parts[0], value);
+            }
+        }
+        return new ProgramEnvironment(variables);
+    }
+
+    /**
+     * The server's environment without Convoy's secrets.
+     *
+     * @param isReadByConvoy whether a variable of this name may be named as a secret, by an inventory or by the server's configuration
+     */
+    static ProgramEnvironment inherited(Map<String, String> server, Predicate<String> isReadByConvoy) {
+        Map<String, String> variables = new HashMap<>(server);
+        variables
+                .keySet()
+                .removeIf(name -> !BASIC.contains(name)
+                        && (SERVER_SETTINGS.matcher(name).matches()
+                                || (name.startsWith("CONVOY_")
+                                        && SECRET_NAME.matcher(name).matches())
+                                || isReadByConvoy.test(name)));
+        return new ProgramEnvironment(variables);
+    }
+
+    Map<String, String> variables() {
+        return variables;
+    }
+
+    /** Hides the values of variables that an order refers to, or whose names suggest a secret. */
+    String mask(String text, List<String> references) {
+        List<String> secrets = variables.entrySet().stream()
+                .filter(variable -> references.contains("env:" + variable.getKey())
+                        || SECRET_NAME.matcher(variable.getKey()).matches()
+                        || variable.getKey().matches(".*_(CQL|JMX|KAFKA|ZOOKEEPER)"))
+                .map(Map.Entry::getValue)
+                // A login is user:password, and a script prints the password alone.
+                .flatMap(value -> Stream.of(value, value.substring(value.indexOf(':') + 1)))
+                .filter(value -> value.length() >= SHORTEST_MASKED)
+                .sorted(Comparator.comparing(String::length).reversed())
+                .toList();
+        String masked = text;
+        for (String secret : secrets) {
+            masked = masked.replace(secret, "***");
+        }
+        return masked;
+    }
+}

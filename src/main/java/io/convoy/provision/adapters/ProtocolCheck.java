@@ -1,0 +1,142 @@
+package io.convoy.provision.adapters;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import io.convoy.base.ClusterName;
+import io.convoy.base.DurationWords;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.ProvisionState.Absent;
+import io.convoy.provision.ProvisionState.Failed;
+import io.convoy.provision.ProvisionState.Present;
+import io.convoy.provision.ProvisionState.Stopped;
+import io.convoy.provision.ProvisionState.Underway;
+import io.convoy.provision.files.OrderDocument;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Tests a provisioning program against the protocol, and reports each rule on a line. It stops at the first broken rule. */
+public final class ProtocolCheck {
+
+    private final ProvisionerProgram program;
+    private final OrderDocument order;
+    private final Consumer<String> report;
+
+    public ProtocolCheck(ProvisionerProgram program, OrderDocument order, Consumer<String> report) {
+        this.program = program;
+        this.order = order;
+        this.report = report;
+    }
+
+    /** An order for a node that no provisioner has made. Its address is on the loopback network, so that no real host is asked. */
+    public static OrderDocument sampleOrder() {
+        return OrderDocument.of(new NodeOrder(
+                new ClusterName("convoy-check"),
+                "convoy-check-1",
+                new NodeOrder.Placement("check", "rack1", Optional.empty(), Optional.of("none"), Optional.of("none")),
+                Optional.of("127.255.255.254"),
+                "cassandra",
+                "5.0.9",
+                Map.of("cluster_name", "convoy-check", "seeds", "127.255.255.254")));
+    }
+
+    /** Reads an {@code order.json}. */
+    public static OrderDocument readOrder(Path file) {
+        try {
+            return ProvisionerProgram.JSON
+                    .readerFor(OrderDocument.class)
+                    .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                    .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(file.toFile());
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(
+                    file + " is not an order as ./convoy orders --write writes it: " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The order cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Changes nothing. */
+    public boolean checkLook() {
+        return expect("look answers absent for a node that does not exist", program.call("look", order), Absent.class)
+                && expect("look has created nothing", program.call("look", order), Absent.class);
+    }
+
+    /**
+     * Creates the node, stops it, starts it again and deletes it. A node that exists already is never touched.
+     *
+     * @param limit for reaching each state
+     * @param pause waits between two calls
+     */
+    public boolean checkLifecycle(Duration limit, Clock clock, Runnable pause) {
+        if (!checkLook()) {
+            return false;
+        }
+        record Transition(String verb, Class<? extends ProvisionState> state) {}
+        List<Transition> transitions = List.of(
+                new Transition("provide", Present.class),
+                new Transition("stop", Stopped.class),
+                new Transition("provide", Present.class),
+                new Transition("retire", Absent.class));
+        for (Transition next : transitions) {
+            // A run, too, sends no configuration when it stops or deletes a node.
+            OrderDocument sent = next.verb().equals("provide") ? order : order.withoutConfiguration();
+            Instant deadline = clock.instant().plus(limit);
+            ProvisionState state = program.call(next.verb(), sent);
+            while (!next.state().isInstance(state)
+                    && !(state instanceof Failed)
+                    && clock.instant().isBefore(deadline)) {
+                pause.run();
+                state = program.call(next.verb(), sent);
+            }
+            String wanted = nameOf(next.state());
+            if (!(expect(next.verb() + " reaches " + wanted + " within " + DurationWords.of(limit), state, next.state())
+                    && expect(next.verb() + " can be repeated", program.call(next.verb(), sent), next.state())
+                    && expect("look answers " + wanted, program.call("look", sent), next.state()))) {
+                report.accept("Node " + order.node() + " may still exist: delete it by hand");
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean expect(String rule, ProvisionState state, Class<? extends ProvisionState> wanted) {
+        Optional<String> violation = findViolation(state, wanted);
+        report.accept(violation.map(reason -> "FAILED  " + rule + ": " + reason).orElse("ok      " + rule));
+        if (!state.diagnostics().isEmpty()) {
+            report.accept("Standard error: " + state.diagnostics());
+        }
+        return violation.isEmpty();
+    }
+
+    private Optional<String> findViolation(ProvisionState state, Class<? extends ProvisionState> wanted) {
+        if (state instanceof Failed failed) {
+            return Optional.of(failed.reason());
+        }
+        if (!wanted.isInstance(state)) {
+            return Optional.of("the answer is " + nameOf(state.getClass())
+                    + (state instanceof Underway underway ? " (" + underway.detail() + ")" : ""));
+        }
+        if (state instanceof Present present
+                && !order.address()
+                        .map(present.address()::equals)
+                        .orElse(!present.address().isEmpty())) {
+            return Optional.of("the answer's address is '" + present.address() + "', expected "
+                    + order.address().orElse("the node's address"));
+        }
+        return Optional.empty();
+    }
+
+    private static String nameOf(Class<? extends ProvisionState> state) {
+        return state.getSimpleName().toLowerCase(Locale.ROOT);
+    }
+}

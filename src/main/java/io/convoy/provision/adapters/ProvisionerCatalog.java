@@ -1,0 +1,89 @@
+package io.convoy.provision.adapters;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.PlannedNode;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.review.PlanCheck;
+import io.convoy.provision.ProvisionSettings;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.Provisioners;
+import io.smallrye.common.annotation.Identifier;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+
+/** Selects each cluster's provisioner, and reports at planning if it cannot work. */
+@Singleton
+class ProvisionerCatalog implements PlanCheck {
+
+    private static final String MANUAL = "manual";
+
+    private final ProvisionSettings settings;
+    private final Instance<Provisioner> builtIn;
+    private final ConfiguredPrograms programs;
+
+    ProvisionerCatalog(ProvisionSettings settings, @Any Instance<Provisioner> builtIn, Config config) {
+        this.settings = settings;
+        this.builtIn = builtIn;
+        this.programs = new ConfiguredPrograms(config, System.getenv());
+    }
+
+    @Produces
+    @Singleton
+    Provisioners provisioners() {
+        return Provisioners.selectedBy(cluster -> find(nameOf(cluster)));
+    }
+
+    @Override
+    public List<Finding> check(Cluster cluster, ChangePlan plan) {
+        List<PlannedNode> nodes = plan.steps().stream()
+                .map(PlannedStep::apply)
+                .flatMap(step -> step instanceof ProvisionNodes provision ? provision.nodes().stream() : Stream.empty())
+                .toList();
+        if (nodes.isEmpty()) {
+            return List.of();
+        }
+        String name = nameOf(cluster);
+        try {
+            find(name);
+        } catch (IllegalStateException e) {
+            return List.of(new Finding(
+                    Finding.Severity.BLOCKER,
+                    "provisioner",
+                    e.getMessage() + ".",
+                    "Restart the server with it, or name another one in target.provisioner."));
+        }
+        long unaddressed =
+                nodes.stream().filter(node -> node.address().isEmpty()).count();
+        return name.equals(MANUAL) && unaddressed > 0
+                ? List.of(new Finding(
+                        Finding.Severity.BLOCKER,
+                        "provisioner",
+                        "The inventory has no address for " + Counted.of(unaddressed, "new node")
+                                + ", so the manual provisioner cannot see them start.",
+                        "List the target's nodes with their addresses, or name a program in target.provisioner."))
+                : List.of();
+    }
+
+    private String nameOf(Cluster cluster) {
+        return Provisioning.of(cluster).provisioner().orElseGet(settings::adapter);
+    }
+
+    private Provisioner find(String name) {
+        if (name.equals(MANUAL)) {
+            return new ManualProvisioner(settings.connectTimeout());
+        }
+        // A built-in provisioner starts processes on the server's machine, so an inventory alone cannot choose it.
+        Instance<Provisioner> named = builtIn.select(Identifier.Literal.of(name));
+        return name.equals(settings.adapter()) && named.isResolvable() ? named.get() : programs.named(name);
+    }
+}

@@ -1,0 +1,58 @@
+package io.convoy.provision.files;
+
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.provision.NodeOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * An order as scripts and operators get it. The field names are part of the provisioner protocol.
+ *
+ * @param secrets the references in {@code settings} and {@code files}, which must be resolved on the node
+ * @param files the text of each configuration file, by its name
+ */
+public record OrderDocument(
+        String cluster,
+        String node,
+        NodeOrder.Placement placement,
+        Optional<String> address,
+        String software,
+        String version,
+        Map<String, String> settings,
+        Map<String, Integer> ports,
+        List<String> secrets,
+        Map<String, String> files) {
+
+    public static OrderDocument of(NodeOrder order) {
+        Map<String, String> files = NodeFiles.of(order);
+        List<String> secrets = Stream.concat(order.settings().values().stream(), files.values().stream())
+                .flatMap(text -> Provisioning.SECRET_REFERENCE.matcher(text).results())
+                .map(reference -> reference.group(1))
+                .distinct()
+                .sorted()
+                .toList();
+        return new OrderDocument(
+                order.cluster().value(),
+                order.node(),
+                order.placement(),
+                order.address(),
+                order.software(),
+                order.version(),
+                order.settings(),
+                order.ports(),
+                secrets,
+                files);
+    }
+
+    /** The same order for stopping or deleting its node, which carries no configuration. */
+    public OrderDocument withoutConfiguration() {
+        Map<String, String> number = new TreeMap<>(settings);
+        number.keySet().retainAll(Set.of(NodeOrder.NUMBER));
+        return new OrderDocument(
+                cluster, node, placement, address, software, version, number, ports, List.of(), Map.of());
+    }
+}
