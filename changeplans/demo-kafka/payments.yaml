@@ -89,14 +89,25 @@ steps:
           address: 127.21.2.3
           number: 6
       settings:
+        advertised.listeners: "PLAINTEXT://${node.address}:9092,CONTROLLER://${node.address}:9093"
         cluster.id: cluster
+        controller.listener.names: CONTROLLER
         controller.quorum.bootstrap.servers: "127.21.1.1:9093,127.21.1.2:9093,127.21.1.3:9093,127.21.2.1:9093,127.21.2.2:9093,127.21.2.3:9093"
         default.replication.factor: "3"
         inter.broker.listener.name: PLAINTEXT
+        listener.security.protocol.map: "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT"
+        listeners: "PLAINTEXT://${node.address}:9092,CONTROLLER://${node.address}:9093"
         min.insync.replicas: "2"
         process.roles: "broker,controller"
         replica.fetch.backoff.ms: "50"
         replica.fetch.wait.max.ms: "100"
+      nodeSettings:
+        dc-new-1:
+          broker.rack: dc_new-r1
+        dc-new-2:
+          broker.rack: dc_new-r2
+        dc-new-3:
+          broker.rack: dc_new-r3
     undo:
       step:
         step: retire-nodes
@@ -116,13 +127,16 @@ steps:
             rack: dc_new-r3
             address: 127.21.2.3
             number: 6
+        ports:
+          CONTROLLER: 9093
+          PLAINTEXT: 9092
       why: The new brokers are deleted; they hold no data any more.
-    why: "They run the same version and listeners as the old ones. A broker without the listener that brokers use between each other starts, but breaks the controller."
+    why: "They get the listeners and settings of the old ones. A broker without the listener that brokers use between each other starts, but breaks the controller."
     expected: PT3M
     limit: PT15M
   - id: 030-join-dc_new
     phase: provision
-    title: Wait until all brokers of dc_new are up
+    title: Check the brokers of dc_new and their settings
     apply:
       step: join-brokers
       datacenter: dc_new
@@ -136,9 +150,16 @@ steps:
         - id: 6
           node: dc-new-3
           rack: dc_new-r3
+      settings:
+        advertised.listeners: "PLAINTEXT://${node.address}:9092"
+        inter.broker.listener.name: PLAINTEXT
+        listener.security.protocol.map: "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT"
+        listeners: "PLAINTEXT://${node.address}:9092"
+        replica.fetch.backoff.ms: "50"
+        replica.fetch.wait.max.ms: "100"
     undo:
       why: This step changes nothing. Brokers are unregistered when they are deleted.
-    why: Replicas are placed by rack. A broker in the wrong rack would break that placement.
+    why: "A broker applies its own settings to the partitions that it gets. With a shorter retention it would delete records, without the authorizer it would let every client in, and in the wrong rack it would break the placement of replicas."
     expected: PT1M
     limit: PT15M
   - id: 040-move-partitions
@@ -280,6 +301,9 @@ steps:
           rack: dc_old-r3
           address: 127.21.1.3
           number: 3
+      ports:
+        CONTROLLER: 9093
+        PLAINTEXT: 9092
     undo:
       why: The point of no return has been passed.
     why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime. Those that vote stop one at a time, the active one last, and lose their votes (kafka-metadata-quorum.sh remove-controller) before they are deleted."

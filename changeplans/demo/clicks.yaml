@@ -193,12 +193,25 @@ steps:
           address: 127.31.2.3
           number: 6
       settings:
+        advertised.listeners: "PLAINTEXT://${node.address}:9092"
         default.replication.factor: "3"
         inter.broker.listener.name: PLAINTEXT
+        listener.security.protocol.map: PLAINTEXT:PLAINTEXT
+        listeners: "PLAINTEXT://${node.address}:9092"
         replica.fetch.backoff.ms: "50"
         replica.fetch.wait.max.ms: "100"
         zookeeper.connect: "127.31.3.1:2181,127.31.3.2:2181,127.31.3.3:2181/clicks"
         zookeeper.session.timeout.ms: "18000"
+      nodeSettings:
+        kafka-new-1:
+          broker.id: "4"
+          broker.rack: kafka_new-r1
+        kafka-new-2:
+          broker.id: "5"
+          broker.rack: kafka_new-r2
+        kafka-new-3:
+          broker.id: "6"
+          broker.rack: kafka_new-r1
     undo:
       step:
         step: retire-nodes
@@ -218,13 +231,15 @@ steps:
             rack: kafka_new-r1
             address: 127.31.2.3
             number: 6
+        ports:
+          PLAINTEXT: 9092
       why: The new brokers are deleted; they hold no data any more.
-    why: "They run the same version and listeners as the old ones. A broker without the listener that brokers use between each other starts, but breaks the controller."
+    why: "They get the listeners and settings of the old ones. A broker without the listener that brokers use between each other starts, but breaks the controller."
     expected: PT3M
     limit: PT15M
   - id: 050-join-kafka_new
     phase: provision
-    title: Wait until all brokers of kafka_new are up
+    title: Check the brokers of kafka_new and their settings
     apply:
       step: join-brokers
       datacenter: kafka_new
@@ -238,9 +253,17 @@ steps:
         - id: 6
           node: kafka-new-3
           rack: kafka_new-r1
+      settings:
+        advertised.listeners: "PLAINTEXT://${node.address}:9092"
+        listener.security.protocol.map: PLAINTEXT:PLAINTEXT
+        listeners: "PLAINTEXT://${node.address}:9092"
+        replica.fetch.backoff.ms: "50"
+        replica.fetch.wait.max.ms: "100"
+        zookeeper.connect: "127.31.3.1:2181,127.31.3.2:2181,127.31.3.3:2181/clicks"
+        zookeeper.session.timeout.ms: "18000"
     undo:
       why: This step changes nothing. Brokers are unregistered when they are deleted.
-    why: Replicas are placed by rack. A broker in the wrong rack would break that placement.
+    why: "A broker applies its own settings to the partitions that it gets. With a shorter retention it would delete records, without the authorizer it would let every client in, and in the wrong rack it would break the placement of replicas."
     expected: PT1M
     limit: PT15M
   - id: 060-move-partitions
@@ -357,6 +380,8 @@ steps:
           rack: kafka_old-r1
           address: 127.31.1.3
           number: 3
+      ports:
+        PLAINTEXT: 9092
     undo:
       why: The point of no return has been passed.
     why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime."
@@ -364,7 +389,7 @@ steps:
     limit: PT15M
   - id: 120-leave-kafka_old
     phase: retirement
-    title: Unregister the brokers of kafka_old
+    title: Check that the brokers of kafka_old have left
     apply:
       step: leave-brokers
       datacenter: kafka_old
@@ -378,6 +403,7 @@ steps:
         - id: 3
           node: kafka-old-3
           rack: kafka_old-r1
+      zookeeper: true
     undo:
       why: The point of no return has been passed.
     why: "A stopped broker that is still registered counts when topics are created, and shows up as down."

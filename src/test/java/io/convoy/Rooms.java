@@ -76,6 +76,7 @@ final class Rooms {
             cassandra.watch           model link ring preflight planning
             kafka.model
             kafka.managed             model
+            kafka.config              model
             kafka.client              model
             kafka.placement           model
             kafka.reassignment        model placement
@@ -84,9 +85,9 @@ final class Rooms {
             kafka.zookeeper           model client
             kafka.clients             model client
             kafka.twoclusters         model client
-            kafka.sharedcluster       model managed client placement reassignment partitions zookeeper twoclusters
-            kafka.planning            model managed client twoclusters sharedcluster
-            kafka.brokers             model client partitions sharedcluster
+            kafka.sharedcluster       model config managed client placement reassignment partitions zookeeper twoclusters
+            kafka.planning            model config managed client twoclusters sharedcluster
+            kafka.brokers             model config client partitions sharedcluster
             kafka.discovery           model managed client
             kubernetes.model
             kubernetes.client         model
@@ -156,6 +157,7 @@ final class Rooms {
             "cassandra.model",
             "cassandra.preflight",
             "cassandra.streams",
+            "kafka.config",
             "kafka.managed",
             "kafka.model",
             "kafka.placement",

@@ -96,6 +96,10 @@ public final class BrokerMembership implements Membership {
     /** Each look reads every partition of the cluster, and people may need an hour to stop brokers: a large one is asked less often. */
     static Outcome paced(Outcome outcome, int brokers) {
         Duration rest = REST_PER_BROKER.multipliedBy(brokers);
+        if (outcome instanceof Outcome.NeedsOperator needs
+                && needs.checkAgainAfter().compareTo(rest) < 0) {
+            return new Outcome.NeedsOperator(needs.progress(), needs.request(), rest);
+        }
         return outcome instanceof Outcome.Waiting waiting
                         && waiting.checkAgainAfter().compareTo(rest) < 0
                 ? new Outcome.Waiting(waiting.progress(), rest)

@@ -20,22 +20,37 @@ import java.util.Set;
 record EmptyBrokers(Provisioners provisioners) {
 
     private static final Duration SOON = Duration.ofMillis(500);
+    private static final Duration LATER = Duration.ofSeconds(2);
 
     /** Has those stop that the cluster takes for alive; empty where there is none. */
     Optional<Outcome> stop(Cluster cluster, List<NodeOrder> up) {
-        List<String> told = new ArrayList<>();
+        List<String> details = new ArrayList<>();
+        List<String> instructions = new ArrayList<>();
         for (NodeOrder broker : up) {
             ProvisionState state = provisioners.of(cluster).stop(broker);
             if (state instanceof ProvisionState.Failed failed) {
                 return Optional.of(Outcome.retry(broker.node() + ": " + failed.reason()));
             }
-            told.add(broker.node() + LateVotes.stopping(state).orElse(": the cluster still takes it for alive"));
+            if (state instanceof ProvisionState.ActionRequired action) {
+                instructions.add(action.instruction());
+            }
+            details.add(broker.node() + ": " + describe(state));
         }
-        return told.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Outcome.waiting(
-                        "Brokers stop, and keep their disks until this step is done. " + String.join("; ", told),
-                        SOON));
+        String summary = "Brokers stop, and keep their disks until this step is done. " + String.join("; ", details);
+        if (!instructions.isEmpty()) {
+            return Optional.of(Outcome.NeedsOperator.of(summary, instructions, LATER));
+        }
+        return details.isEmpty() ? Optional.empty() : Optional.of(Outcome.waiting(summary, SOON));
+    }
+
+    private static String describe(ProvisionState state) {
+        if (state instanceof ProvisionState.Underway underway
+                && !underway.detail().isEmpty()) {
+            return underway.detail();
+        }
+        return state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent
+                ? "has stopped, but is still registered"
+                : "still runs";
     }
 
     /** Those of the leaving that may be unregistered. */

@@ -12,6 +12,7 @@ import io.convoy.provision.Provisioner;
 import io.convoy.provision.Provisioners;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -47,21 +48,29 @@ record LateVotes(Provisioners provisioners) {
                             + " lag or are down. It is not deleted",
                     LATER);
         }
-        Optional<String> stopping =
-                order.filter(node -> quorum.canMiss(voter.id())).flatMap(node -> stopping(provisioner.stop(node)));
+        Optional<Outcome> stopping = order.filter(node -> quorum.canMiss(voter.id()))
+                .flatMap(node -> stopping(voter.id(), provisioner.stop(node)));
         if (stopping.isPresent()) {
-            return Outcome.waiting(
-                    "Controller " + voter.id() + " stops, before it loses its vote" + stopping.get(), SOON);
+            return stopping.get();
         }
         live.removeVoter(voter);
         return Outcome.waiting("Controller " + voter.id() + " loses its vote", SOON);
     }
 
-    /** What there is to say of one that still runs: where people stop nodes, they have to be told. */
-    static Optional<String> stopping(ProvisionState state) {
-        if (state instanceof ProvisionState.Underway underway) {
-            return Optional.of(underway.detail().isEmpty() ? "" : ": " + underway.detail());
+    /** Returns the outcome while the controller still runs; empty once it has stopped. */
+    static Optional<Outcome> stopping(int id, ProvisionState state) {
+        String summary = "Controller " + id + " stops, before it loses its vote";
+        if (state instanceof ProvisionState.ActionRequired action) {
+            return Optional.of(Outcome.NeedsOperator.of(
+                    "Controller " + id + " must stop before it loses its vote", List.of(action.instruction()), LATER));
         }
-        return state instanceof ProvisionState.Present ? Optional.of("") : Optional.empty();
+        if (state instanceof ProvisionState.Failed failed) {
+            return Optional.of(Outcome.retry("Controller " + id + " was not stopped: " + failed.reason()));
+        }
+        if (state instanceof ProvisionState.Underway underway) {
+            return Optional.of(
+                    Outcome.waiting(summary + (underway.detail().isEmpty() ? "" : ": " + underway.detail()), SOON));
+        }
+        return state instanceof ProvisionState.Present ? Optional.of(Outcome.waiting(summary, SOON)) : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.kafka.client;
 
+import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.InternalTopics;
@@ -70,9 +71,9 @@ public final class ClusterEndpointAdmin {
         return new KafkaLook(admin, answers).quorum();
     }
 
-    /** The names of the listeners that a broker offers to clients and other brokers. */
-    public List<String> listeners(BrokerId broker) {
-        return List.copyOf(new ListenerLook(admin, answers).of(List.of(broker)).getOrDefault(broker, Set.of()));
+    /** Reads the configuration of each of these brokers. */
+    public Map<BrokerId, BrokerFile> brokerFiles(Collection<BrokerId> brokers) {
+        return new BrokerConfigReader(admin, answers).read(brokers);
     }
 
     /** Every topic but internal ones, ordered by name. */

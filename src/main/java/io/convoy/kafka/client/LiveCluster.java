@@ -21,7 +21,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
@@ -29,7 +28,6 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
@@ -144,40 +142,13 @@ public final class LiveCluster {
         answer(admin.removeRaftVoter(voter.id(), voter.directory()).all(), "removing voter " + voter.id());
     }
 
-    /** By which listeners each live broker is reached. */
-    public Map<BrokerId, Set<String>> listeners(LiveBrokers alive) {
-        return new ListenerLook(admin, this::answer)
-                .of(alive.brokers().stream().map(KafkaView.LiveBroker::id).toList());
-    }
-
-    /** Of each of these brokers, with what was set for it alone while it ran. */
+    /** Reads the configuration of each of these brokers. */
     public Map<BrokerId, BrokerFile> brokerFiles(Collection<BrokerId> brokers) {
-        return brokers.stream().collect(Collectors.toMap(broker -> broker, this::brokerFile));
+        return new BrokerConfigReader(admin, this::answer).read(brokers);
     }
 
     public BrokerFile brokerFile(BrokerId broker) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker.toString());
-        List<ConfigEntry> entries =
-                answer(admin.describeConfigs(List.of(resource)).all(), "describing broker " + broker).values().stream()
-                        .flatMap(config -> config.entries().stream())
-                        .filter(LiveCluster::isItsOwn)
-                        .toList();
-        return new BrokerFile(
-                entries.stream()
-                        .filter(entry -> !entry.isSensitive() && entry.value() != null)
-                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
-                entries.stream()
-                        .filter(ConfigEntry::isSensitive)
-                        .map(ConfigEntry::name)
-                        .collect(Collectors.toSet()));
-    }
-
-    /** What is set for a while, as throttles are, is nobody's to take over. */
-    private static boolean isItsOwn(ConfigEntry entry) {
-        return entry.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
-                || (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG
-                        && !entry.name().contains(".throttled.")
-                        && !entry.name().equals("cordoned.log.dirs"));
+        return BrokerFile.ofFirst(brokerFiles(List.of(broker)));
     }
 
     /** Forgets a broker that has stopped for good; where ZooKeeper keeps the metadata, that has happened by itself. */

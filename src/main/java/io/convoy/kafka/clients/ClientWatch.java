@@ -28,6 +28,9 @@ record ClientWatch(
     /** Brokers tell who has asked them something for as long; between looks that are further apart somebody may come and go. */
     static final Duration SEEN_FOR = Duration.ofSeconds(10);
 
+    /** After a longer pause between two polls, the earlier observation is out of date and the count restarts. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(2);
+
     /**
      * @param begun the first look
      * @param since when somebody was seen last, or could have been there unseen
@@ -56,17 +59,26 @@ record ClientWatch(
         Map<String, Long> positions = new TreeMap<>(producers);
         List<String> wrote = look.producers().map(traces -> moved(traces)).orElse(writing);
         look.producers().ifPresent(traces -> {
-            positions.keySet().retainAll(positions(traces).keySet());
-            positions.replaceAll((identity, position) -> positions(traces).get(identity));
+            Map<String, Long> current = positions(traces);
+            positions.keySet().retainAll(current.keySet());
+            positions.replaceAll((identity, position) -> current.get(identity));
         });
         List<String> seen = seen(members, look, wrote);
-        boolean isGap = times.looked().plus(SEEN_FOR).isBefore(now);
         Times then = new Times(
                 times.begun(),
-                seen.isEmpty() && !isGap && look.asking().unknown().isEmpty() ? times.since() : now,
+                seen.isEmpty() && look.asking().unknown().isEmpty() ? quietSince(now) : now,
                 now,
                 look.producers().isPresent() ? now : times.counted());
         return new ClientWatch(members, positions, wrote, then, seen);
+    }
+
+    /** A poll of a large cluster may take longer than brokers remember. The unobserved part does not count as quiet time. */
+    private Instant quietSince(Instant now) {
+        Duration interval = Duration.between(times.looked(), now);
+        if (interval.compareTo(LONGEST_INTERVAL) > 0) {
+            return now;
+        }
+        return interval.compareTo(SEEN_FOR) > 0 ? times.since().plus(interval.minus(SEEN_FOR)) : times.since();
     }
 
     private List<String> moved(List<ProducerTrace> traces) {

@@ -87,8 +87,8 @@ public class LeaveClientsHandler implements StepHandler<LeaveClients, ClientWatc
         if (watch.left().isEmpty() && watch.quiet().compareTo(step.quiet()) >= 0) {
             return Outcome.done(
                     "No client has sent a request to the "
-                            + Counted.of(step.brokers().size(), "broker") + " of " + step.datacenter() + " for "
-                            + watch.quiet().toSeconds() + " s",
+                            + Counted.of(step.brokers().size(), "broker") + " of " + step.datacenter() + " in "
+                            + watch.quiet().toSeconds() + " s of observation",
                     "Of " + watch.members().size() + " consumers seen at "
                             + DurationWords.moment(watch.times().begun())
                             + " all have restarted or stopped, and no producer of that time has written since");
@@ -106,13 +106,22 @@ public class LeaveClientsHandler implements StepHandler<LeaveClients, ClientWatc
             return "Clients that have not left " + step.datacenter() + " ("
                     + watch.left().size() + "): "
                     + names(watch.left())
-                    + doubt + ". Restart them with other bootstrap servers, or confirm this step if they may stay";
+                    + doubt + ". Restart them with other bootstrap servers, or confirm this step if they may stay"
+                    + producerHint(watch);
         }
         return unknown.isEmpty()
                 ? "No client has used " + step.datacenter() + " for "
                         + watch.quiet().toSeconds() + " of " + step.quiet().toSeconds() + " s"
                 : "All clients seen at the start have restarted or stopped" + doubt
                         + ". Confirm this step when you know that none does";
+    }
+
+    /** Kafka keeps only a number of a producer without transactions, but the client logs that number when it starts. */
+    private static String producerHint(ClientWatch watch) {
+        return watch.left().stream().anyMatch(client -> client.startsWith("producer "))
+                ? ". Kafka does not record a producer's client id or host: search the logs of the applications that write"
+                        + " to its topics for 'ProducerId set to N' (Java clients)"
+                : "";
     }
 
     private static String names(List<String> left) {

@@ -103,7 +103,7 @@ final class LiveClients {
                 .orElse(0);
         long position =
                 states.values().stream().mapToLong(ProducerState::lastSequence).sum();
-        return new ProducerTrace(id + "/" + epoch, position, name + " of " + Objection.names(topics));
+        return new ProducerTrace(id + "/" + epoch, position, name + " that writes to " + Objection.names(topics));
     }
 
     private static <T> T orNothing(Supplier<T> question, T nothing) {

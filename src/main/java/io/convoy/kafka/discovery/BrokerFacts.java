@@ -1,30 +1,30 @@
 package io.convoy.kafka.discovery;
 
 import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.LiveGroups;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * What one broker says of its cluster beyond brokers and partitions.
  *
  * @param version of the software, without what comes behind the second dot: no broker tells that
+ * @param isVersionGuessed whether the version is only that of the protocol between brokers, which may be pinned to an older one
  * @param zookeeper as in {@code zookeeper.connect}; empty where there is none
  * @param groups how many consumer groups there are
  * @param listeners by which clients come in, with their protocols
  */
-record BrokerFacts(String version, String zookeeper, int groups, Map<String, String> listeners) {
+record BrokerFacts(
+        String version, boolean isVersionGuessed, String zookeeper, int groups, Map<String, String> listeners) {
 
     private static final String METADATA_VERSION = "metadata.version";
 
@@ -47,38 +47,38 @@ record BrokerFacts(String version, String zookeeper, int groups, Map<String, Str
         return Map.entry((short) level, version);
     }
 
-    static BrokerFacts read(Admin admin, KafkaLook.Answers answers) {
-        Node broker = answers.of(admin.describeCluster().nodes(), "describing the cluster").stream()
+    static BrokerFacts read(LiveCluster live) {
+        BrokerId first = live.brokers().ids().stream()
+                .sorted()
+                .map(BrokerId::new)
                 .findFirst()
                 .orElseThrow(() -> new UnreachableKafkaException("None of its brokers is up"));
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
-        Map<String, String> settings =
-                answers
-                        .of(admin.describeConfigs(Set.of(resource)).all(), "describing broker " + broker.id())
-                        .values()
-                        .stream()
-                        .flatMap(config -> config.entries().stream())
-                        .filter(entry -> entry.value() != null)
-                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+        BrokerFile file = BrokerFile.ofFirst(live.brokerFiles(List.of(first)));
+        return of(
+                file,
+                live.through(BrokerFacts::newestMetadataLevel),
+                live.through(LiveGroups::described).size());
+    }
+
+    /** Takes the version from the newest metadata level that the broker supports, or else from its defaults. */
+    static BrokerFacts of(BrokerFile file, Optional<Short> newestMetadataLevel, int groups) {
+        Optional<String> release = newestMetadataLevel
+                .map(VERSIONS::floorEntry)
+                .map(Map.Entry::getValue)
+                .or(() -> file.running().release());
+        String protocol = file.running().effective().getOrDefault("inter.broker.protocol.version", "0.0");
+        return new BrokerFacts(
+                release.orElseGet(() -> protocol.replaceFirst("-.*", "")),
+                release.isEmpty(),
+                file.find("zookeeper.connect").orElse(""),
+                groups,
+                file.listeners());
+    }
+
+    private static Optional<Short> newestMetadataLevel(Admin admin, KafkaLook.Answers answers) {
         FeatureMetadata features =
                 answers.of(admin.describeFeatures().featureMetadata(), "describing the features of the brokers");
-        return new BrokerFacts(
-                version(features, settings),
-                settings.getOrDefault("zookeeper.connect", ""),
-                LiveGroups.described(admin, answers).size(),
-                new BrokerFile(settings, Set.of()).listeners());
-    }
-
-    private static String version(FeatureMetadata features, Map<String, String> settings) {
         return Optional.ofNullable(features.supportedFeatures().get(METADATA_VERSION))
-                .map(SupportedVersionRange::maxVersion)
-                .flatMap(level -> Optional.ofNullable(VERSIONS.floorEntry(level)))
-                .map(Map.Entry::getValue)
-                .orElseGet(() -> protocol(settings.getOrDefault("inter.broker.protocol.version", "0.0")));
-    }
-
-    /** As in {@code 2.8-IV1}. */
-    private static String protocol(String version) {
-        return version.replaceFirst("-.*", "");
+                .map(SupportedVersionRange::maxVersion);
     }
 }

@@ -87,6 +87,9 @@ final class DiscoveredKafka {
         labels.put("topics", String.valueOf(topics));
         labels.put("partitions", String.valueOf(view.partitions().size()));
         labels.put("groups", String.valueOf(facts.groups()));
+        if (facts.isVersionGuessed()) {
+            labels.put("version-guessed-from", "inter.broker.protocol.version");
+        }
         quorum.ifPresent(
                 known -> labels.put("controllers", String.valueOf(known.voters().size())));
         facts.listeners().forEach((name, protocol) -> labels.put("listener-" + name, protocol));

@@ -38,7 +38,7 @@ final class KafkaDiscovery implements ClusterDiscovery {
     }
 
     private static Cluster read(LiveCluster live, Access way) {
-        return DiscoveredKafka.of(live.look(), live.quorum(), live.through(BrokerFacts::read), way);
+        return DiscoveredKafka.of(live.look(), live.quorum(), BrokerFacts.read(live), way);
     }
 
     private static Refusal refusal(Access way, String why) {

@@ -2,49 +2,73 @@ package io.convoy.kafka.model;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the file of a broker's configuration says, in the keys of {@code server.properties}.
+ * A broker's configuration, in the keys of {@code server.properties}.
  *
- * @param secrets keys whose values Kafka shows to nobody
- * @param differing what other brokers of the cluster have otherwise, in words
+ * @param settings the keys that are set for this broker, in its file or dynamically
+ * @param secrets keys that are set but whose values Kafka hides: passwords, and every key that the broker itself does not define,
+ *     such as {@code super.users}
+ * @param differing the settings in which other brokers of the cluster differ, as text
  */
-public record BrokerFile(Map<String, String> settings, Set<String> secrets, List<String> differing) {
+public record BrokerFile(Map<String, String> settings, Set<String> secrets, List<String> differing, Running running) {
 
     public static final BrokerFile UNSEEN = new BrokerFile(Map.of(), Set.of());
-    static final String INTER_BROKER = "inter.broker.listener.name";
 
-    private static final String INTER_BROKER_PROTOCOL = "security.inter.broker.protocol";
-    private static final String PROTOCOLS = "listener.security.protocol.map";
-    private static final String USUAL = "PLAINTEXT";
+    public static final String LISTENERS = "listeners";
+    public static final String ADVERTISED_LISTENERS = "advertised.listeners";
+    public static final String PROTOCOL_MAP = "listener.security.protocol.map";
+    public static final String CONTROLLER_LISTENER_NAMES = "controller.listener.names";
+    public static final String INTER_BROKER_LISTENER = "inter.broker.listener.name";
+    public static final String INTER_BROKER_SECURITY = "security.inter.broker.protocol";
+    public static final String PLAINTEXT = "PLAINTEXT";
 
-    /** What says how brokers reach one another. */
-    public static final Set<String> BETWEEN_BROKERS = Set.of(INTER_BROKER, INTER_BROKER_PROTOCOL);
-
-    /** Each broker's own. */
-    private static final Set<String> OWN = Set.of(
-            "advertised.listeners",
+    /** Keys whose values belong to one host or one role. The four host and port keys were valid until Kafka 2.8. */
+    private static final Set<String> PER_NODE = Set.of(
+            ADVERTISED_LISTENERS,
+            LISTENERS,
+            "advertised.host.name",
+            "advertised.port",
+            "host.name",
+            "port",
             "broker.id",
             "broker.rack",
-            "listeners",
+            "cordoned.log.dirs",
+            "early.start.listeners",
             "log.dir",
             "log.dirs",
             "metadata.log.dir",
-            "node.id");
+            "node.id",
+            "process.roles");
 
-    /** Files with keys and certificates: each broker's own too. */
-    private static final Pattern STORES = Pattern.compile("(listener\\.name\\..*)?ssl\\.(keystore|truststore)\\..*");
+    /** Keys that locate the metadata, which a move changes. */
+    private static final Set<String> METADATA_LOCATION = Set.of(
+            "controller.quorum.auto.join.enable",
+            "controller.quorum.bootstrap.servers",
+            "controller.quorum.voters",
+            "zookeeper.connect");
 
-    /** What says where the metadata is: that changes. */
-    private static final Set<String> OF_METADATA = Set.of("controller.", "process.roles", "zookeeper.connect");
+    /**
+     * What the running broker reports beyond its own keys.
+     *
+     * @param effective every readable key with the value in force, defaults included; empty text where it has none
+     * @param clusterWide dynamic defaults of the whole cluster, which take precedence over the file
+     * @param release major and minor version of the software, where the broker's defaults reveal it
+     */
+    public record Running(Map<String, String> effective, Map<String, String> clusterWide, Optional<String> release) {
+
+        public Running {
+            effective = Map.copyOf(effective);
+            clusterWide = Map.copyOf(clusterWide);
+        }
+    }
 
     public BrokerFile {
         settings = Map.copyOf(settings);
@@ -52,11 +76,12 @@ public record BrokerFile(Map<String, String> settings, Set<String> secrets, List
         differing = List.copyOf(differing);
     }
 
+    /** A broker of which only these keys are known. */
     public BrokerFile(Map<String, String> settings, Set<String> secrets) {
-        this(settings, secrets, List.of());
+        this(settings, secrets, List.of(), new Running(settings, Map.of(), Optional.empty()));
     }
 
-    /** The first, with what the others have otherwise, but for what is each broker's own. */
+    /** Returns the configuration of the broker with the lowest id, with the common settings in which the others differ. */
     public static BrokerFile ofFirst(Map<BrokerId, BrokerFile> files) {
         Map<String, Map<String, String>> values = new TreeMap<>();
         new TreeMap<>(files).forEach((broker, file) -> file.common()
@@ -74,65 +99,97 @@ public record BrokerFile(Map<String, String> settings, Set<String> secrets, List
         return new TreeMap<>(files)
                 .values().stream()
                         .findFirst()
-                        .map(first -> new BrokerFile(first.settings, first.secrets, differing))
+                        .map(first -> new BrokerFile(first.settings, first.secrets, differing, first.running))
                         .orElse(UNSEEN);
     }
 
-    /** What a broker that comes shares with this one: which listeners there are, and how one gets in there, too. */
+    /** Returns whether all brokers of a cluster, old and new, can have the same value for this key. */
+    public static boolean isCommon(String key) {
+        // Configuration providers resolve variables in the old file, and Kafka reports only the results.
+        return !PER_NODE.contains(key) && !METADATA_LOCATION.contains(key) && !key.startsWith("config.providers");
+    }
+
+    /** Returns the readable settings that a new broker shares with this one. */
     public Map<String, String> common() {
         Map<String, String> common = new TreeMap<>(settings);
-        common.keySet()
-                .removeIf(key -> OWN.contains(key)
-                        || STORES.matcher(key).matches()
-                        || OF_METADATA.stream().anyMatch(key::startsWith));
-        // Said at last where only Kafka's default did: a broker whose own file lacks this listener then does not start,
-        // instead of breaking the controller.
-        if (!settings.isEmpty() && !common.containsKey(INTER_BROKER) && !common.containsKey(INTER_BROKER_PROTOCOL)) {
-            common.put(INTER_BROKER, USUAL);
+        common.keySet().removeIf(key -> !isCommon(key));
+        // The default is spelled out so that a broker without this listener fails to start instead of breaking the
+        // controller.
+        if (!settings.isEmpty()
+                && !common.containsKey(INTER_BROKER_LISTENER)
+                && !common.containsKey(INTER_BROKER_SECURITY)) {
+            common.put(INTER_BROKER_LISTENER, PLAINTEXT);
         }
         return common;
     }
 
-    /** The listener by which brokers speak with each other. */
+    /** Returns the hidden keys that a new broker shares with this one, sorted. */
+    public List<String> commonSecrets() {
+        return secrets.stream().filter(BrokerFile::isCommon).sorted().toList();
+    }
+
+    /** Returns the name of the listener that brokers use between each other. */
     public String interBroker() {
-        return Optional.ofNullable(settings.get(INTER_BROKER))
-                .orElseGet(() -> settings.getOrDefault(INTER_BROKER_PROTOCOL, USUAL));
+        return find(INTER_BROKER_LISTENER)
+                .or(() -> find(INTER_BROKER_SECURITY))
+                .orElse(PLAINTEXT)
+                .toUpperCase(Locale.ROOT);
     }
 
-    /** Keys whose values a broker that comes needs of its own to be let in, and to let in. */
-    public List<String> own() {
-        return Stream.concat(
-                        secrets.stream(),
-                        settings.keySet().stream()
-                                .filter(key -> STORES.matcher(key).matches() && key.endsWith(".location")))
-                .sorted()
-                .toList();
-    }
-
-    /** The listeners for clients and brokers, by name, with their security protocols. */
+    /** Returns the listeners for clients and brokers, by name, with their security protocols. */
     public Map<String, String> listeners() {
         Map<String, String> protocols = protocols();
-        Set<String> controllers = new TreeSet<>(words("controller.listener.names"));
-        return words("listeners").stream()
-                .map(listener -> listener.replaceFirst(":.*", ""))
-                .filter(name -> !controllers.contains(name))
-                .collect(Collectors.toMap(
-                        name -> name,
-                        name -> protocols.getOrDefault(name, name),
-                        (first, second) -> first,
-                        TreeMap::new));
+        Map<String, String> listeners = new TreeMap<>();
+        bound().forEach(listener ->
+                listeners.put(listener.name(), protocols.getOrDefault(listener.name(), listener.name())));
+        controllerListenerNames().forEach(listeners::remove);
+        return listeners;
     }
 
-    private Map<String, String> protocols() {
-        return words(PROTOCOLS).stream()
+    /** Returns every listener that the process binds. Without {@code listeners}, {@code host.name} and {@code port} define it. */
+    public List<Listener> bound() {
+        return Listener.parseAll(find(LISTENERS).orElseGet(() -> plaintext(find("host.name"), find("port"))));
+    }
+
+    /** Returns the listeners that the broker advertises, by the precedence of Kafka 2.8 where the old keys are set. */
+    public List<Listener> advertised() {
+        Optional<String> host = find("advertised.host.name");
+        Optional<String> port = find("advertised.port");
+        Optional<String> legacy = host.isEmpty() && port.isEmpty()
+                ? Optional.empty()
+                : Optional.of(plaintext(host.or(() -> find("host.name")), port.or(() -> find("port"))));
+        return find(ADVERTISED_LISTENERS)
+                .or(() -> legacy)
+                .map(Listener::parseAll)
+                .orElseGet(this::bound);
+    }
+
+    private static String plaintext(Optional<String> host, Optional<String> port) {
+        return PLAINTEXT + "://" + host.orElse("") + ":" + port.orElse(Integer.toString(MovingNodes.PORT));
+    }
+
+    public List<String> controllerListenerNames() {
+        return upperCaseList(CONTROLLER_LISTENER_NAMES).toList();
+    }
+
+    /** Returns the entries of {@code listener.security.protocol.map}. */
+    public Map<String, String> protocols() {
+        return upperCaseList(PROTOCOL_MAP)
                 .map(pair -> pair.split(":", 2))
                 .filter(pair -> pair.length == 2)
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> first));
+                .collect(Collectors.toMap(
+                        pair -> pair[0].strip(), pair -> pair[1].strip(), (first, second) -> first, TreeMap::new));
     }
 
-    private List<String> words(String key) {
-        return Arrays.stream(settings.getOrDefault(key, "").split("\\s*,\\s*"))
-                .filter(word -> !word.isBlank())
-                .toList();
+    /** Returns the value of a key that is set and not blank. */
+    public Optional<String> find(String key) {
+        return Optional.ofNullable(settings.get(key)).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
+    private Stream<String> upperCaseList(String key) {
+        return find(key).stream()
+                .flatMap(list -> Arrays.stream(list.toUpperCase(Locale.ROOT).split(",", -1)))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty());
     }
 }

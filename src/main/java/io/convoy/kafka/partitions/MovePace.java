@@ -4,6 +4,8 @@ import io.convoy.kafka.reassignment.RollingMoves.Limits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How many partitions a broker copies at a time, by what is felt while they move. Pure.
@@ -60,12 +62,11 @@ public record MovePace(int copies, Instant changed, int fewest, Optional<Duratio
     }
 
     String words(int planned) {
-        String changedTo = copies == planned
-                ? ""
-                : "each broker copies " + copies + " instead of " + planned + " partitions at a time; ";
-        return changedTo
-                + longest.map(waited -> "a producer waited " + waited.toMillis() + " ms at most")
-                        .orElse("");
+        Optional<String> changedTo = copies == planned
+                ? Optional.empty()
+                : Optional.of("each broker copies " + copies + " instead of " + planned + " partitions at a time");
+        Optional<String> waits = longest.map(waited -> "a producer waited " + waited.toMillis() + " ms at most");
+        return Stream.concat(changedTo.stream(), waits.stream()).collect(Collectors.joining("; "));
     }
 
     Optional<String> evidence(int planned) {

@@ -48,7 +48,10 @@ record MovingProgress(int partitions, long bytes, List<Progress.Part> parts) {
         String detail = "%d of %d partitions have arrived, %d are moving"
                 .formatted(partitions - open, partitions, moves.begun().size());
         String left = moves.left() == 0 ? "" : "; " + new ByteSize(moves.left()) + " left to copy";
-        String ends = rest.map(time -> ", about " + DurationWords.of(time)).orElse("");
+        // The estimate covers only the copying. Elections take time too, also for empty partitions.
+        String ends = rest.filter(time -> moves.left() > 0 && time.toSeconds() > 0)
+                .map(time -> ", about " + DurationWords.of(time) + " of copying")
+                .orElse("");
         double arrived = 1 - (double) open / Math.max(1, partitions);
         double copied = 1 - (double) moves.left() / Math.max(1, bytes);
         return Progress.of(detail + left + ends, (arrived + Math.max(0, copied)) / 2, parts);

@@ -1,26 +1,41 @@
 package io.convoy.kafka.planning;
 
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.kafka.config.BrokerTemplate;
+import io.convoy.kafka.config.InheritedSettings;
+import io.convoy.kafka.config.VersionChange;
+import io.convoy.kafka.config.Voters;
+import io.convoy.kafka.managed.ManagedService;
+import io.convoy.kafka.managed.ServiceTraces;
+import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.Listener;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedNode;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
 /**
- * What the nodes of a new KRaft cluster have in common, in the keys of {@code server.properties}, and the two keys that their
- * storage is formatted with: {@code cluster.id} and {@code initial.controllers}. Pure: the same move founds the same cluster.
+ * The configuration of a new KRaft cluster: the source's settings as far as they are valid there, a quorum of its own, and the two keys
+ * that its storage is formatted with, {@code cluster.id} and {@code initial.controllers}. The same move always gives the same result.
  */
 final class Founding {
 
+    static final String AUTO_CREATE = "auto.create.topics.enable";
+
+    private static final String CONTROLLER = "CONTROLLER";
     private static final int CONTROLLER_PORT = 9093;
     private static final int VOTERS = 3;
     private static final int REPLICAS = 3;
@@ -33,45 +48,124 @@ final class Founding {
                 + move.seen().map(seen -> seen.view().clusterId()).orElse("an unobserved cluster"));
     }
 
-    static Map<String, String> settings(TwoClusterMigration move) {
-        int replicas = Math.min(REPLICAS, Math.max(1, move.nodes().target().size()));
-        int inSync = Math.max(1, replicas - 1);
-        Map<String, String> settings = new TreeMap<>();
-        settings.put("cluster.id", clusterId(move));
-        settings.put("process.roles", "broker,controller");
-        settings.put(
+    static ProvisionNodes brokers(TwoClusterMigration move) {
+        return template(move)
+                .brokers(
+                        move.destination(),
+                        VersionChange.of(move.nodes().cluster()).target(),
+                        move.numbered(),
+                        voters(move),
+                        true);
+    }
+
+    static BrokerTemplate template(TwoClusterMigration move) {
+        Cluster cluster = move.nodes().cluster();
+        BrokerFile source =
+                service(move).isPresent() || move.sourceBroker().settings().isEmpty()
+                        ? InheritedSettings.dataSettingsOf(
+                                move.sourceBroker(), move.nodes().port())
+                        : move.sourceBroker();
+        Map<String, String> chosen = Provisioning.of(cluster).serverSettings();
+        Listener controller = controllerListener(source, chosen);
+        Map<String, String> settings = InheritedSettings.forSecondCluster(source, VersionChange.of(cluster));
+        settings.putAll(quorum(move, controller.port()));
+        settings.putAll(replication(source, Math.max(1, move.nodes().target().size())));
+        if ("SSL".equals(source.listeners().get(source.interBroker()))
+                && !source.protocols().containsKey(controller.name())) {
+            settings.merge(BrokerFile.PROTOCOL_MAP, controller.name() + ":SSL", (map, more) -> map + "," + more);
+        }
+        // A consumer that comes before its topic is made would have it made with the wrong number of partitions.
+        settings.put(AUTO_CREATE, "false");
+        return new BrokerTemplate(source, settings, chosen, List.of(controller));
+    }
+
+    /** Returns the ordered settings that differ from the source's. A managed source's listeners are always replaced. */
+    static Map<String, String> plannedDifferences(TwoClusterMigration move) {
+        BrokerTemplate template = template(move);
+        Map<String, String> planned = new TreeMap<>(template.broker().settings());
+        planned.keySet().retainAll(Set.of(BrokerFile.LISTENERS, BrokerFile.INTER_BROKER_LISTENER));
+        planned.putAll(template.plannedDifferences());
+        return planned;
+    }
+
+    /** Returns the managed service that runs the source's brokers. */
+    static Optional<ManagedService> service(TwoClusterMigration move) {
+        return ManagedService.of(new ServiceTraces(
+                move.nodes().cluster().labels(),
+                move.seen().map(TwoClusterMigration.Seen::view),
+                move.sourceBroker().listeners().keySet()));
+    }
+
+    /** Keeps the source's controller listener where it has one; otherwise takes a name and a port that no other listener has. */
+    private static Listener controllerListener(BrokerFile source, Map<String, String> chosen) {
+        boolean isNameTaken = source.listeners().containsKey(CONTROLLER)
+                && source.find("control.plane.listener.name")
+                        .filter(CONTROLLER::equalsIgnoreCase)
+                        .isEmpty();
+        String name = source.controllerListenerNames().stream()
+                .findFirst()
+                .orElse(isNameTaken ? "KRAFT_" + CONTROLLER : CONTROLLER);
+        List<Listener> bound = Optional.ofNullable(chosen.get(BrokerFile.LISTENERS))
+                .map(Listener::parseAll)
+                .orElseGet(source::bound);
+        return bound.stream()
+                .filter(listener -> listener.name().equals(name))
+                .findFirst()
+                .orElseGet(() -> new Listener(
+                        name,
+                        "",
+                        IntStream.iterate(CONTROLLER_PORT, port -> port + 1)
+                                .filter(port -> bound.stream().noneMatch(listener -> listener.port() == port))
+                                .findFirst()
+                                .orElseThrow()));
+    }
+
+    private static Map<String, String> quorum(TwoClusterMigration move, int port) {
+        Function<PlannedNode, Endpoint> endpoint =
+                node -> new Endpoint(node.address().orElse("unknown"), port);
+        return Map.of(
+                "cluster.id",
+                clusterId(move),
                 "initial.controllers",
                 voters(move).stream()
-                        .map(node -> node.number().orElseThrow() + "@" + controller(node) + ":"
+                        .map(node -> node.number().orElseThrow() + "@" + endpoint.apply(node) + ":"
                                 + derivedFrom(clusterId(move) + " " + node.name()))
-                        .collect(Collectors.joining(",")));
-        settings.put(
+                        .collect(Collectors.joining(",")),
                 "controller.quorum.bootstrap.servers",
-                voters(move).stream().map(Founding::controller).collect(Collectors.joining(",")));
-        settings.put("default.replication.factor", String.valueOf(replicas));
-        settings.put("min.insync.replicas", String.valueOf(inSync));
-        settings.put("offsets.topic.replication.factor", String.valueOf(replicas));
-        settings.put("transaction.state.log.replication.factor", String.valueOf(replicas));
-        settings.put("transaction.state.log.min.isr", String.valueOf(inSync));
-        settings.put("share.coordinator.state.topic.replication.factor", String.valueOf(replicas));
-        settings.put("share.coordinator.state.topic.min.isr", String.valueOf(inSync));
-        // A consumer that comes before its topic is made would have it made with the wrong number of partitions.
-        settings.put("auto.create.topics.enable", "false");
+                voters(move).stream().map(endpoint).map(Endpoint::toString).collect(Collectors.joining(",")));
+    }
+
+    /** Keeps the source's values as far as the brokers suffice. Internal topics get three replicas even if the source has fewer. */
+    private static Map<String, String> replication(BrokerFile source, int brokers) {
+        int replicas = Math.min(REPLICAS, brokers);
+        int inSync = Math.max(1, replicas - 1);
+        Map<String, String> settings = new TreeMap<>();
+        Map.of("default.replication.factor", replicas, "min.insync.replicas", inSync)
+                .forEach((key, usual) -> settings.put(
+                        key,
+                        Integer.toString(Math.min(brokers, number(source, key).orElse(usual)))));
+        Map.of(
+                        "offsets.topic.replication.factor", replicas,
+                        "transaction.state.log.replication.factor", replicas,
+                        "share.coordinator.state.topic.replication.factor", replicas)
+                .forEach((key, least) -> settings.put(
+                        key,
+                        Integer.toString(Math.min(
+                                brokers, Math.max(least, number(source, key).orElse(0))))));
+        settings.put("transaction.state.log.min.isr", Integer.toString(inSync));
+        settings.put("share.coordinator.state.topic.min.isr", Integer.toString(inSync));
         return settings;
     }
 
-    /** Three in as many racks as there are, or one: two of two would both have to live. */
-    static List<PlannedNode> voters(TwoClusterMigration move) {
-        List<PlannedNode> nodes = move.numbered();
-        List<PlannedNode> ordered = new ArrayList<>();
-        Set<String> racks = new HashSet<>();
-        nodes.stream().filter(node -> racks.add(node.rack())).forEach(ordered::add);
-        nodes.stream().filter(node -> !ordered.contains(node)).forEach(ordered::add);
-        return ordered.stream().limit(nodes.size() < VOTERS ? 1 : VOTERS).toList();
+    private static Optional<Integer> number(BrokerFile source, String key) {
+        return Optional.ofNullable(source.running().effective().get(key))
+                .filter(value -> value.matches("\\d{1,4}"))
+                .map(Integer::valueOf);
     }
 
-    private static String controller(PlannedNode node) {
-        return node.address().orElse("unknown") + ":" + CONTROLLER_PORT;
+    /** Returns three voters, or one: of two voters, both would have to be up. */
+    private static List<PlannedNode> voters(TwoClusterMigration move) {
+        return Voters.choose(move.numbered(), move.numbered().size() < VOTERS ? 1 : VOTERS);
     }
 
     private static String derivedFrom(String text) {

@@ -4,7 +4,6 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
-import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.ReadingView;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
@@ -64,13 +63,8 @@ record KafkaSurvey(Function<Cluster, ClusterEndpointAdmin> source) {
     }
 
     private static KafkaSnapshot whole(MovingNodes nodes, ClusterEndpointAdmin source) {
-        KafkaView view = source.look();
-        List<String> listeners = view.brokers().stream()
-                .findFirst()
-                .map(broker -> source.listeners(broker.id()))
-                .orElse(List.of());
-        Seen seen = new Seen(view, source.topics(), source.reading());
-        return new KafkaSnapshot(
-                new TwoClusterMigration(nodes, Optional.of(seen)), source.quorum(), listeners, source.otherGroups());
+        TwoClusterMigration move = TwoClusterMigration.of(nodes, source);
+        List<String> listeners = List.copyOf(move.sourceBroker().listeners().keySet());
+        return new KafkaSnapshot(move, source.quorum(), listeners, source.otherGroups());
     }
 }

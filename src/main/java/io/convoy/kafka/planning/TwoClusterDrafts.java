@@ -3,9 +3,9 @@ package io.convoy.kafka.planning;
 import io.convoy.inventory.model.Counted;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.Cutover;
+import io.convoy.kafka.config.Retirements;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
 import io.convoy.kafka.sharedcluster.KafkaOverview;
-import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
 import io.convoy.plan.model.ChangePlan;
@@ -13,7 +13,6 @@ import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
-import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.GeneralStep.Webhook;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.StepDraft;
@@ -25,6 +24,7 @@ import io.convoy.plan.model.TwoClusterStep.LeaveGroups;
 import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** What every plan of a move between two clusters has: its form, and most of its steps. */
 record TwoClusterDrafts(TwoClusterMigration move) {
@@ -58,38 +58,32 @@ record TwoClusterDrafts(TwoClusterMigration move) {
     }
 
     StepDraft provision() {
-        String version = move.nodes().cluster().version();
+        ProvisionNodes step = Founding.brokers(move);
         return StepDraft.of(
                         "provision",
                         "provision-" + target(),
                         "Start " + Counted.of(move.numbered().size(), "broker") + " of " + target()
                                 + " as a separate cluster",
-                        new ProvisionNodes(
-                                target(),
-                                SharedClusterPlan.SOFTWARE,
-                                version,
-                                move.numbered(),
-                                Founding.settings(move)),
+                        step,
                         PER_NODE.multipliedBy(Math.max(1, move.numbered().size())))
                 .because(
                         "Its own cluster id and controllers keep it separate from the source: neither can harm the other.")
-                .undoneBy(
-                        new RetireNodes(
-                                target(),
-                                SharedClusterPlan.SOFTWARE,
-                                version,
-                                move.nodes().target()),
-                        "The new brokers are deleted.");
+                .undoneBy(Retirements.ofSecondCluster(step, move.nodes().target()), "The new brokers are deleted.");
     }
 
     StepDraft found() {
         return StepDraft.of(
                         "provision",
                         "found-" + target(),
-                        "Wait until " + target() + " is one cluster",
-                        new FoundCluster(target(), Founding.clusterId(move), move.brokers()),
+                        "Check the cluster in " + target() + " and its settings",
+                        new FoundCluster(
+                                target(),
+                                Founding.clusterId(move),
+                                move.brokers(),
+                                Optional.of(Founding.plannedDifferences(move))),
                         PER_NODE)
-                .because("Convoy must not mistake another cluster at these addresses for the new one.")
+                .because("Convoy must not mistake another cluster at these addresses for the new one, nor copy data to"
+                        + " brokers whose settings would lose it or open access to it.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -196,11 +190,11 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "retirement",
                         "retire-" + source(),
                         "Stop the brokers of " + source(),
-                        new RetireNodes(
-                                source(),
-                                SharedClusterPlan.SOFTWARE,
-                                move.nodes().cluster().version(),
-                                move.nodes().sources()),
+                        Retirements.ofOldBrokers(
+                                move.nodes(),
+                                move.nodes().sources(),
+                                move.sourceBroker(),
+                                move.seen().map(Seen::view)),
                         PER_NODE)
                 .because("They have no client any more.")
                 .notUndone("The point of no return has been passed.");

@@ -67,13 +67,14 @@ final class TwoClusterFindings {
                     "Partitions without a leader, which no client can read: " + Objection.names(offline) + ".",
                     "Start their brokers again first.");
         }
+        findings.addAll(FoundingFindings.of(move));
         replicas(seen);
         staying(seen.view());
         stateOfTools();
         add(
                 Severity.NOTE,
                 "security",
-                "ACLs and quotas are copied. Passwords of SCRAM users, delegation tokens and settings of the brokers are not.",
+                "ACLs and quotas are copied. Passwords of SCRAM users and delegation tokens are not.",
                 "Set them up in " + move.destination() + " before the consumers move.");
     }
 

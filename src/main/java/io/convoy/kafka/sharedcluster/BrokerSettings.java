@@ -1,89 +1,116 @@
 package io.convoy.kafka.sharedcluster;
 
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.client.Quorum;
+import io.convoy.kafka.config.BrokerTemplate;
+import io.convoy.kafka.config.InheritedSettings;
+import io.convoy.kafka.config.VersionChange;
 import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.Listener;
 import io.convoy.kafka.model.MovingNodes;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedNode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 
-/**
- * What the new brokers' configuration has in common with the old ones', in the keys of {@code server.properties}: all that an
- * old one's file says but for what is each broker's own. Listeners' addresses, keys and disks come from who provisions them.
- */
+/** The configuration of brokers and controllers that join the source's cluster. */
 final class BrokerSettings {
 
     static final int BACKOFF_MILLIS = 50;
     static final int FETCH_WAIT_MILLIS = 100;
 
-    /** Empty where a broker shall have none, whatever the rack in which it stands. */
-    private static final String RACK = "broker.rack";
-
-    private static final String ROLES = "process.roles";
-    private static final String CONTROLLERS = "controller.quorum.bootstrap.servers";
+    private static final String BOOTSTRAP_CONTROLLERS = "controller.quorum.bootstrap.servers";
     private static final String SESSION = "zookeeper.session.timeout.ms";
+    private static final int USUAL_CONTROLLER_PORT = 9093;
 
     /** Kafka's own default since 2.5; before, it was a third of it. */
     private static final int SHORTEST_SESSION_MILLIS = 18_000;
 
     private BrokerSettings() {}
 
-    public static Map<String, String> of(SharedClusterMigration move) {
-        Map<String, String> settings = new TreeMap<>(move.inherited().common());
-        // A follower that meets a changed leader waits this long, and producers with
-        // it: a second, unless told otherwise.
+    static ProvisionNodes brokers(SharedClusterMigration move) {
+        return template(move)
+                .brokers(
+                        move.nodes().destination().name(),
+                        VersionChange.of(move.nodes().cluster()).target(),
+                        move.numbered(),
+                        move.quorum()
+                                .map(quorum -> new VoterChange(move, quorum).newVoters())
+                                .orElse(List.of()),
+                        move.hasRacks());
+    }
+
+    static BrokerTemplate template(SharedClusterMigration move) {
+        Cluster cluster = move.nodes().cluster();
+        Map<String, String> settings = InheritedSettings.forSameCluster(
+                move.inherited(), VersionChange.of(cluster), move.zookeeper().isPresent());
+        // A follower waits this long after a change of leader, and producers wait with it. Kafka's default is a second.
         settings.put("replica.fetch.backoff.ms", Integer.toString(BACKOFF_MILLIS));
         settings.put("replica.fetch.wait.max.ms", Integer.toString(FETCH_WAIT_MILLIS));
         settings.putAll(new LinkSpeed(move).settings());
-        move.zookeeper()
-                .ifPresentOrElse(servers -> settings.put("zookeeper.connect", servers.connect()), () -> move.observed()
-                        .ifPresent(view -> settings.put("cluster.id", view.clusterId())));
-        move.zookeeper()
-                .ifPresent(servers ->
-                        settings.put(SESSION, session(move.inherited().common())));
-        if (!move.hasRacks()) {
-            settings.put(RACK, "");
-        }
-        move.quorum().ifPresent(quorum -> {
-            settings.put(ROLES, move.nodes().targetControllers().isEmpty() ? "broker,controller" : "broker");
-            settings.put(CONTROLLERS, controllers(move, quorum));
+        move.zookeeper().ifPresent(servers -> {
+            settings.put("zookeeper.connect", servers.connect());
+            settings.put(SESSION, sessionTimeout(move.inherited()));
         });
-        return settings;
-    }
-
-    /** Of controllers that are no brokers: they need what brokers have in common, for they decide by it, but no broker's listener. */
-    static Map<String, String> ofControllers(SharedClusterMigration move) {
-        Map<String, String> settings = new TreeMap<>(move.inherited().common());
-        settings.keySet().removeAll(BrokerFile.BETWEEN_BROKERS);
-        settings.put(ROLES, "controller");
-        move.observed().ifPresent(view -> settings.put("cluster.id", view.clusterId()));
-        move.quorum().ifPresent(quorum -> settings.put(CONTROLLERS, controllers(move, quorum)));
-        return settings;
+        List<Listener> quorumListeners = move.quorum()
+                .map(quorum -> quorumListeners(move.inherited(), quorum))
+                .orElse(List.of());
+        move.quorum().ifPresent(quorum -> {
+            move.observed().ifPresent(view -> settings.put("cluster.id", view.clusterId()));
+            settings.put(
+                    BOOTSTRAP_CONTROLLERS,
+                    controllers(move, quorum, quorumListeners.get(0).port()));
+        });
+        return new BrokerTemplate(
+                move.inherited(), settings, Provisioning.of(cluster).serverSettings(), quorumListeners);
     }
 
     /** The fork leaves brokers without ZooKeeper for some seconds, which their sessions must outlive. */
-    private static String session(Map<String, String> inherited) {
-        int old = Integer.parseInt(inherited.getOrDefault(SESSION, "0").strip());
-        return Integer.toString(Math.max(old, SHORTEST_SESSION_MILLIS));
+    private static String sessionTimeout(BrokerFile source) {
+        return Integer.toString(
+                Math.max(source.find(SESSION).map(Integer::parseInt).orElse(0), SHORTEST_SESSION_MILLIS));
     }
 
-    /** The old controllers', and the new ones' own: they are the only ones left when a new one restarts one day. */
-    private static String controllers(SharedClusterMigration move, Quorum quorum) {
-        int port = quorum.endpoints().stream()
-                .findFirst()
-                .map(RaftVoterEndpoint::port)
-                .orElse(9093);
+    /** Returns the listeners of the old controllers. Brokers connect to the first one. */
+    private static List<Listener> quorumListeners(BrokerFile source, Quorum quorum) {
+        List<Listener> known = Stream.concat(
+                        quorum.endpoints().stream()
+                                .sorted(Comparator.comparing(RaftVoterEndpoint::listener))
+                                .map(endpoint -> new Listener(endpoint.listener(), endpoint.host(), endpoint.port())),
+                        source.bound().stream().filter(listener -> source.controllerListenerNames()
+                                .contains(listener.name())))
+                .toList();
+        List<Listener> named = source.controllerListenerNames().stream()
+                .flatMap(name -> known.stream()
+                        .filter(listener -> listener.name().equals(name))
+                        .limit(1))
+                .toList();
+        if (!named.isEmpty() || !known.isEmpty()) {
+            return named.isEmpty() ? known : named;
+        }
+        // An old static quorum does not report its endpoints.
+        int port = source.find("controller.quorum.voters")
+                .map(voters -> voters.replaceFirst(".*:", ""))
+                .filter(text -> text.matches("\\d{1,5}"))
+                .map(Integer::parseInt)
+                .orElse(USUAL_CONTROLLER_PORT);
+        return List.of(new Listener(
+                source.controllerListenerNames().stream().findFirst().orElse("CONTROLLER"), "", port));
+    }
+
+    /** Lists the old voters and the new ones, which are the only ones left when a new node restarts after the move. */
+    private static String controllers(SharedClusterMigration move, Quorum quorum, int port) {
         MovingNodes nodes = move.nodes();
-        Stream<String> old = addresses(nodes.sourceControllers(), nodes.sources());
-        Stream<String> fresh = addresses(nodes.targetControllers(), nodes.target());
-        return Stream.concat(old, fresh).map(address -> address + ":" + port).collect(Collectors.joining(","));
-    }
-
-    private static Stream<String> addresses(List<PlannedNode> apart, List<PlannedNode> brokers) {
-        return (apart.isEmpty() ? brokers : apart).stream().flatMap(node -> node.address().stream());
+        List<PlannedNode> old = nodes.sourceControllers().isEmpty() ? nodes.sources() : nodes.sourceControllers();
+        return Stream.concat(old.stream(), new VoterChange(move, quorum).newVoters().stream())
+                .flatMap(node -> node.address().stream())
+                .map(address -> new Endpoint(address, port).toString())
+                .collect(Collectors.joining(","));
     }
 }

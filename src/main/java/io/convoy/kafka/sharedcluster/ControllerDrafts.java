@@ -1,7 +1,8 @@
 package io.convoy.kafka.sharedcluster;
 
+import io.convoy.kafka.config.Retirements;
+import io.convoy.kafka.config.VersionChange;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
-import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.UpgradeQuorum;
 import io.convoy.plan.model.PlannedNode;
@@ -52,23 +53,17 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
     }
 
     private StepDraft provision(List<PlannedNode> nodes) {
-        String version = move.nodes().cluster().version();
+        ProvisionNodes step = BrokerSettings.template(move)
+                .controllers(target(), VersionChange.of(move.nodes().cluster()).target(), nodes);
         return StepDraft.of(
                         "provision",
                         "provision-controllers-" + target(),
                         "Start " + nodes.size() + " controllers of " + target(),
-                        new ProvisionNodes(
-                                target(),
-                                SharedClusterPlan.SOFTWARE,
-                                version,
-                                nodes,
-                                BrokerSettings.ofControllers(move)),
+                        step,
                         PER_NODE.multipliedBy(nodes.size()))
                 .because(
                         "They follow the quorum and have no vote yet. The inventory names them apart from the brokers.")
-                .undoneBy(
-                        new RetireNodes(target(), SharedClusterPlan.SOFTWARE, version, nodes),
-                        "The new controllers are deleted; they have no vote any more.");
+                .undoneBy(Retirements.undoing(step), "The new controllers are deleted; they have no vote any more.");
     }
 
     StepDraft share() {
@@ -97,11 +92,10 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         "retirement",
                         "retire-controllers-" + source(),
                         "Stop the controllers of " + source(),
-                        new RetireNodes(
-                                source(),
-                                SharedClusterPlan.SOFTWARE,
-                                move.nodes().cluster().version(),
-                                nodes),
+                        Retirements.ofOldControllers(
+                                move.nodes(),
+                                nodes,
+                                BrokerSettings.template(move).quorumListeners()),
                         PER_NODE.multipliedBy(nodes.size()))
                 .because("One at a time, the active one last: each stops, loses its vote (kafka-metadata-quorum.sh"
                         + " remove-controller), and only then is deleted. One that ran could take its vote back ("

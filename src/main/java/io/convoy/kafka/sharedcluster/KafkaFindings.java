@@ -4,7 +4,6 @@ import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Access;
 import io.convoy.kafka.managed.ServiceFindings;
 import io.convoy.kafka.managed.ServiceTraces;
-import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.PartitionId;
@@ -14,7 +13,6 @@ import io.convoy.plan.model.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** What a planner says of a cluster as it found it. Pure. */
 final class KafkaFindings {
@@ -47,8 +45,7 @@ final class KafkaFindings {
                 .ifPresent(findings::add);
         findings.addAll(MetadataFindings.of(move));
         findings.addAll(ofSource(move));
-        findings.addAll(PluginFindings.of(move.inherited()));
-        findings.addAll(ofListeners(move.inherited()));
+        findings.addAll(JoiningFindings.of(move));
         findings.addAll(ofThrottle(move));
         ofCanary(move, view).ifPresent(findings::add);
         findings.addAll(LeaderFindings.of(move));
@@ -102,26 +99,6 @@ final class KafkaFindings {
                         + " now and moves first. If the acknowledgement of a record takes longer than "
                         + MovePace.BEARABLE.toMillis() + " ms, brokers copy half as many partitions at a time.",
                 "Make sure that no client reads it, that it is not compacted, and that it has several partitions.");
-    }
-
-    /** Where nobody is asked who is there, nothing has to be provided. */
-    private static List<Finding> ofListeners(BrokerFile file) {
-        return file.own().isEmpty()
-                ? List.of()
-                : List.of(new Finding(
-                        Finding.Severity.WARNING,
-                        "listeners",
-                        "New brokers need the same listeners as the old ones, "
-                                + file.listeners().entrySet().stream()
-                                        .map(listener -> listener.getKey() + " (" + listener.getValue() + ")")
-                                        .collect(Collectors.joining(", "))
-                                + ", must use " + file.interBroker()
-                                + " between brokers, and need their own values, which Convoy neither reads nor"
-                                + " stores, for "
-                                + String.join(", ", file.own()) + ".",
-                        "Make sure that whoever provisions them sets these. A broker without " + file.interBroker()
-                                + " does not start. If another listener is missing, Convoy stops before the"
-                                + " broker gets a partition."));
     }
 
     /** At this rate it would copy for ever, and hold the cluster in a reassignment all the time. */

@@ -2,6 +2,8 @@ package io.convoy.kafka.sharedcluster;
 
 import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Counted;
+import io.convoy.kafka.config.BrokerTemplate;
+import io.convoy.kafka.config.Retirements;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.reassignment.CopyTime;
 import io.convoy.kafka.reassignment.Crossing;
@@ -10,7 +12,6 @@ import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
-import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
@@ -28,7 +29,7 @@ import java.util.Optional;
 public final class SharedClusterPlan {
 
     public static final String STRATEGY = "kafka-shared-cluster";
-    public static final String SOFTWARE = "kafka";
+    public static final String SOFTWARE = BrokerTemplate.SOFTWARE;
 
     private static final Duration LOOK = Duration.ofSeconds(10);
     private static final Duration PER_NODE = Duration.ofMinutes(1);
@@ -116,18 +117,16 @@ public final class SharedClusterPlan {
 
     private static StepDraft provision(SharedClusterMigration move) {
         String target = move.nodes().destination().name();
-        String version = move.nodes().cluster().version();
+        ProvisionNodes step = BrokerSettings.brokers(move);
         return StepDraft.of(
                         "provision",
                         "provision-" + target,
                         "Start " + Counted.of(move.destinations().size(), "broker") + " of " + target,
-                        new ProvisionNodes(target, SOFTWARE, version, move.numbered(), BrokerSettings.of(move)),
+                        step,
                         PER_NODE.multipliedBy(move.destinations().size()))
-                .because("They run the same version and listeners as the old ones. A broker without the listener that"
+                .because("They get the listeners and settings of the old ones. A broker without the listener that"
                         + " brokers use between each other starts, but breaks the controller.")
-                .undoneBy(
-                        new RetireNodes(target, SOFTWARE, version, move.numbered()),
-                        "The new brokers are deleted; they hold no data any more.");
+                .undoneBy(Retirements.undoing(step), "The new brokers are deleted; they hold no data any more.");
     }
 
     private static StepDraft join(SharedClusterMigration move) {
@@ -135,10 +134,16 @@ public final class SharedClusterPlan {
         return StepDraft.of(
                         "provision",
                         "join-" + target,
-                        "Wait until all brokers of " + target + " are up",
-                        new JoinBrokers(target, move.destinations()),
+                        "Check the brokers of " + target + " and their settings",
+                        new JoinBrokers(
+                                target,
+                                move.destinations(),
+                                Optional.of(BrokerSettings.template(move).plannedDifferences())),
                         PER_NODE)
-                .because("Replicas are placed by rack. A broker in the wrong rack would break that placement.")
+                .because(
+                        "A broker applies its own settings to the partitions that it gets. With a shorter retention it would"
+                                + " delete records, without the authorizer it would let every client in, and in the wrong rack it"
+                                + " would break the placement of replicas.")
                 .notUndone("This step changes nothing. Brokers are unregistered when they are deleted.");
     }
 
@@ -202,7 +207,8 @@ public final class SharedClusterPlan {
                         "retirement",
                         "retire-" + source,
                         "Stop the brokers of " + source,
-                        new RetireNodes(source, SOFTWARE, move.nodes().cluster().version(), move.numberedSources()),
+                        Retirements.ofOldBrokers(
+                                move.nodes(), move.numberedSources(), move.inherited(), move.observed()),
                         PER_NODE.multipliedBy(move.sources().size()))
                 .because("They have no partition and no client. Convoy checks this again right before each broker"
                         + " stops, and first moves partitions that were created in the meantime."
@@ -218,8 +224,11 @@ public final class SharedClusterPlan {
         return StepDraft.of(
                         "retirement",
                         "leave-" + source,
-                        "Unregister the brokers of " + source,
-                        new LeaveBrokers(source, move.sources()),
+                        move.zookeeper().isPresent()
+                                ? "Check that the brokers of " + source + " have left"
+                                : "Unregister the brokers of " + source,
+                        new LeaveBrokers(
+                                source, move.sources(), move.zookeeper().map(servers -> true)),
                         LOOK)
                 .because(
                         "A stopped broker that is still registered counts when topics are created, and shows up as down.")

@@ -1,6 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.kafka.client.Quorum;
+import io.convoy.kafka.config.Voters;
 import io.convoy.plan.model.PlannedNode;
 import java.util.HashSet;
 import java.util.List;
@@ -20,9 +21,13 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
         return new Numbering(move).controllers();
     }
 
+    /** The new nodes that get a vote: dedicated controllers where the inventory names any, otherwise brokers. */
+    List<PlannedNode> newVoters() {
+        return Voters.choose(apart().isEmpty() ? move.numbered() : apart(), Voters.MOST);
+    }
+
     List<Integer> coming() {
-        List<PlannedNode> nodes = apart().isEmpty() ? move.numbered() : apart();
-        return nodes.stream().flatMap(node -> node.number().stream()).toList();
+        return newVoters().stream().flatMap(node -> node.number().stream()).toList();
     }
 
     /** All that vote and do not come, whoever they are. */

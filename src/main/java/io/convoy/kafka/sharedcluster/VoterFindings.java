@@ -1,5 +1,6 @@
 package io.convoy.kafka.sharedcluster;
 
+import io.convoy.kafka.config.Voters;
 import io.convoy.kafka.model.Objection;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
@@ -37,6 +38,14 @@ final class VoterFindings {
                     "The old controllers run on nodes of their own. The target names no controllers, so its brokers"
                             + " become controllers as well.",
                     "Name new nodes under 'controllers' of the target's datacenter if they shall stay apart."));
+        }
+        if (change.apart().size() > Voters.MOST) {
+            findings.add(new Finding(
+                    Severity.WARNING,
+                    PLACE,
+                    "The target names " + change.apart().size() + " controllers. Only " + Voters.MOST + " of them, "
+                            + change.coming() + ", get a vote; the others observe the quorum.",
+                    "Name three or five controllers."));
         }
         if (change.returnsByItself()) {
             findings.add(new Finding(

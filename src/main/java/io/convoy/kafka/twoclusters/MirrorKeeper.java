@@ -2,6 +2,8 @@ package io.convoy.kafka.twoclusters;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.DurationWords;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Progress;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.MirrorFailure;
@@ -15,6 +17,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +46,32 @@ class MirrorKeeper {
     /** Another Convoy that goes on does not know it, and restarts once more at worst. */
     private final Map<ClusterName, Restart> restarted = new ConcurrentHashMap<>();
 
-    /** @param detail what is still to be done for it, by people where these stop nodes */
-    private record Restart(Instant at, String detail) {}
+    /** The last restart, with the provisioner's answers to it. */
+    private record Restart(Instant at, List<ProvisionState> answers) {}
+
+    /**
+     * Why MirrorMaker does not copy everything.
+     *
+     * @param instructions what the operator has to do; empty where the provisioner acts
+     */
+    record Trouble(String detail, List<String> instructions) {
+
+        private static Trouble of(String detail, Collection<ProvisionState> answers) {
+            return new Trouble(
+                    detail,
+                    answers.stream()
+                            .filter(ProvisionState.ActionRequired.class::isInstance)
+                            .map(answer -> ((ProvisionState.ActionRequired) answer).instruction())
+                            .toList());
+        }
+
+        /** Returns the outcome of a step that has come so far. */
+        Outcome outcome(Progress progress, Duration checkAgainAfter) {
+            return instructions.isEmpty()
+                    ? new Outcome.Waiting(progress, checkAgainAfter)
+                    : Outcome.NeedsOperator.of(progress.detail(), instructions, checkAgainAfter);
+        }
+    }
 
     @Inject
     MirrorKeeper(Provisioners provisioners, KafkaConnections links) {
@@ -60,30 +88,32 @@ class MirrorKeeper {
     }
 
     /** Why it does not copy everything at the moment; empty while it does. */
-    Optional<String> tend(Cluster cluster, Instant now) {
+    Optional<Trouble> tend(Cluster cluster, Instant now) {
         ProvisionNodes start = mirror(cluster).start();
         List<NodeOrder> workers = start.nodes().stream()
                 .map(node -> NodeOrder.of(cluster, start, node))
                 .toList();
-        List<String> missing = workers.stream()
-                .flatMap(worker -> provide(cluster, worker).stream())
-                .toList();
-        return missing.isEmpty()
-                ? failures.apply(cluster).map(failure -> restart(failure, cluster, suspects(failure, workers), now))
-                : Optional.of(String.join(". ", missing));
+        Map<String, ProvisionState> missing = new LinkedHashMap<>();
+        workers.forEach(
+                worker -> missing.put(worker.node(), provisioner.apply(cluster).provide(worker)));
+        missing.values().removeIf(ProvisionState.Present.class::isInstance);
+        if (missing.isEmpty()) {
+            return failures.apply(cluster).map(failure -> restart(failure, cluster, suspects(failure, workers), now));
+        }
+        // The worker has stopped, so the operator must not be asked again to stop it.
+        restarted.computeIfPresent(cluster.name(), (name, last) -> new Restart(last.at(), List.of()));
+        String detail = missing.entrySet().stream()
+                .map(worker -> "MirrorMaker " + worker.getKey() + " is not running" + remedy(worker.getValue()))
+                .collect(Collectors.joining(". "));
+        return Optional.of(Trouble.of(detail, missing.values()));
     }
 
-    private Optional<String> provide(Cluster cluster, NodeOrder worker) {
-        ProvisionState state = provisioner.apply(cluster).provide(worker);
-        if (state instanceof ProvisionState.Present) {
-            return Optional.empty();
-        }
-        String missing = "MirrorMaker " + worker.node() + " is not running";
+    private static String remedy(ProvisionState state) {
         if (state instanceof ProvisionState.Underway underway) {
-            return Optional.of(missing + "; Convoy starts it again: " + underway.detail());
+            return "; Convoy starts it again: " + underway.detail();
         }
-        return Optional.of(missing + " and needs attention: "
-                + (state instanceof ProvisionState.Failed failed ? failed.reason() : "start it by hand"));
+        return " and needs attention: "
+                + (state instanceof ProvisionState.Failed failed ? failed.reason() : "start it by hand");
     }
 
     /** The worker that has failed; all of them where it calls itself by another name than the inventory does. */
@@ -109,22 +139,18 @@ class MirrorKeeper {
         return new TwoClusterMigration(MovingNodes.of(cluster), Optional.empty());
     }
 
-    private String restart(MirrorFailure failure, Cluster cluster, List<NodeOrder> workers, Instant now) {
-        Restart last = restarted.getOrDefault(cluster.name(), new Restart(Instant.EPOCH, ""));
+    private Trouble restart(MirrorFailure failure, Cluster cluster, List<NodeOrder> workers, Instant now) {
+        Restart last = restarted.getOrDefault(cluster.name(), new Restart(Instant.EPOCH, List.of()));
         boolean isNew = !failure.since().isBefore(last.at());
         if (!now.isBefore(last.at().plus(isNew ? backoff : backoff.multipliedBy(LONGEST_START)))) {
             last = new Restart(
-                    now,
-                    workers.stream()
-                            .map(provisioner.apply(cluster)::stop)
-                            .map(MirrorKeeper::detail)
-                            .distinct()
-                            .collect(Collectors.joining()));
+                    now, workers.stream().map(provisioner.apply(cluster)::stop).toList());
             restarted.put(cluster.name(), last);
         }
-        return "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
+        String detail = "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
                 + ". Convoy restarts MirrorMaker every " + DurationWords.of(backoff) + " until it works"
-                + last.detail();
+                + last.answers().stream().map(MirrorKeeper::detail).distinct().collect(Collectors.joining());
+        return Trouble.of(detail, last.answers());
     }
 
     private static String detail(ProvisionState state) {

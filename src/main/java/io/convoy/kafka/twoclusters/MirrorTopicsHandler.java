@@ -55,14 +55,15 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         });
         boolean isLast = step.behind() == 0;
         // Whoever gives up the source relies on it: that it had copied nearly all before it failed is not enough.
-        Optional<String> trouble =
+        Optional<MirrorKeeper.Trouble> trouble =
                 left.isEmpty() && isLast ? Optional.empty() : keeper.tend(context.cluster(), context.now());
         if (left.isEmpty() && trouble.isEmpty()) {
             return Outcome.done("MirrorMaker has copied all " + logs.size() + " partitions of " + step.source()
                     + (isLast ? " to their ends" : " except for " + step.behind() + " records of each at most"));
         }
         Progress progress = progress(logs, left);
-        return new Outcome.Waiting(trouble.map(progress::with).orElse(progress), SOON);
+        return trouble.map(found -> found.outcome(progress.with(found.detail()), SOON))
+                .orElseGet(() -> new Outcome.Waiting(progress, SOON));
     }
 
     /** Marks of transactions at the end are not copied, and it never says that it has. */

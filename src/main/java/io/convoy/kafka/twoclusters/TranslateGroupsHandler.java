@@ -1,6 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
@@ -44,10 +45,10 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
     @Override
     public Outcome advance(TranslateGroups step, StepContext context, StepMemory<Unchanged> memory) {
         // While it does not run nothing changes, which says nothing.
-        Optional<String> silent = keeper.tend(context.cluster(), context.now());
+        Optional<MirrorKeeper.Trouble> silent = keeper.tend(context.cluster(), context.now());
         if (silent.isPresent()) {
             memory.forget();
-            return Outcome.waiting(silent.get(), SOON);
+            return silent.get().outcome(Progress.unmeasured(silent.get().detail()), SOON);
         }
         return compared(step, context, memory);
     }

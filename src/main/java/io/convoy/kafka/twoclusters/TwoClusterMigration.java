@@ -2,6 +2,7 @@ package io.convoy.kafka.twoclusters;
 
 import io.convoy.inventory.model.Target;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.ReadingView;
@@ -23,16 +24,33 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
         this(nodes, seen, Optional.empty());
     }
 
-    /** The source at one moment. */
-    public record Seen(KafkaView view, List<TopicShape> topics, ReadingView reading) {
+    /**
+     * The source at one moment.
+     *
+     * @param broker the configuration of its broker with the lowest id
+     */
+    public record Seen(KafkaView view, List<TopicShape> topics, ReadingView reading, BrokerFile broker) {
 
         public Seen {
             topics = List.copyOf(topics);
         }
+
+        /** A source whose brokers' configuration was not read. */
+        public Seen(KafkaView view, List<TopicShape> topics, ReadingView reading) {
+            this(view, topics, reading, BrokerFile.UNSEEN);
+        }
     }
 
     public static TwoClusterMigration of(MovingNodes nodes, ClusterEndpointAdmin source) {
-        return new TwoClusterMigration(nodes, Optional.of(new Seen(source.look(), source.topics(), source.reading())));
+        KafkaView view = source.look();
+        BrokerFile broker = BrokerFile.ofFirst(source.brokerFiles(
+                view.brokers().stream().map(KafkaView.LiveBroker::id).toList()));
+        return new TwoClusterMigration(nodes, Optional.of(new Seen(view, source.topics(), source.reading(), broker)));
+    }
+
+    /** Returns the configuration of an old broker. */
+    public BrokerFile sourceBroker() {
+        return seen.map(Seen::broker).orElse(BrokerFile.UNSEEN);
     }
 
     public String source() {

@@ -31,6 +31,15 @@ public record KafkaLayout(
 
     private static final int FIRST_ID_APART = 100;
 
+    /** What the file of such a cluster says, unless {@link #settings} says otherwise. Few internal partitions move sooner. */
+    private static final Map<String, String> TEST_CLUSTER = Map.of(
+            "auto.create.topics.enable", "false",
+            "default.replication.factor", "3",
+            "group.initial.rebalance.delay.ms", "0",
+            "min.insync.replicas", "2",
+            "offsets.topic.num.partitions", "5",
+            "transaction.state.log.num.partitions", "5");
+
     public KafkaLayout {
         controllers = List.copyOf(controllers);
         settings = Map.copyOf(settings);
@@ -41,7 +50,7 @@ public record KafkaLayout(
      *
      * @param block the first three parts of their addresses, for example {@code 127.21.1}; they are {@code .1, .2 …}
      * @param firstId the first one's node id
-     * @param racks in which they stand in turn
+     * @param racks in which they stand in turn; 0 for brokers without {@code broker.rack}
      */
     public record Brokers(String datacenter, String block, int count, int firstId, String version, int racks) {
 
@@ -58,7 +67,7 @@ public record KafkaLayout(
         }
 
         private String rack(int number) {
-            return datacenter + "-r" + ((number - 1) % racks + 1);
+            return datacenter + "-r" + ((number - 1) % Math.max(1, racks) + 1);
         }
 
         private int id(int number) {
@@ -178,12 +187,20 @@ public record KafkaLayout(
 
     private Map<String, String> settings(int number) {
         Map<String, String> all = new TreeMap<>(settings);
-        if (all.containsKey(KafkaSettings.ZOOKEEPER)) {
-            all.putIfAbsent(KafkaSettings.NODE_ID, Integer.toString(brokers.id(number)));
-            return all;
-        }
-        all.putIfAbsent(KafkaSettings.CLUSTER_ID, KafkaId.derivedFrom(cluster.value()));
+        TEST_CLUSTER.forEach(all::putIfAbsent);
         all.putIfAbsent(KafkaSettings.NODE_ID, Integer.toString(brokers.id(number)));
+        if (!all.containsKey(KafkaSettings.ZOOKEEPER)) {
+            addQuorum(all);
+        }
+        new KafkaSettings(all).plainListeners(brokers.address(number)).forEach(all::putIfAbsent);
+        if (brokers.racks() > 0) {
+            all.putIfAbsent("broker.rack", brokers.rack(number));
+        }
+        return all;
+    }
+
+    private void addQuorum(Map<String, String> all) {
+        all.putIfAbsent(KafkaSettings.CLUSTER_ID, KafkaId.derivedFrom(cluster.value()));
         all.putIfAbsent(KafkaSettings.ROLES, KafkaSettings.BOTH_ROLES);
         // Its own controllers too: they are the only ones left when it restarts after the others have gone.
         all.putIfAbsent(
@@ -193,7 +210,6 @@ public record KafkaLayout(
         if (controllers.isEmpty() && !all.containsKey(KafkaSettings.VOTERS)) {
             all.putIfAbsent(KafkaSettings.INITIAL_CONTROLLERS, initialControllers());
         }
-        return all;
     }
 
     private boolean isLed() {

@@ -9,6 +9,8 @@ import io.convoy.lab.software.SmallJava;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** How one Kafka node is configured and started. */
 record KafkaCommand(NodeDescription node, NodeDirectory directory, ServerSoftware software) {
@@ -17,14 +19,18 @@ record KafkaCommand(NodeDescription node, NodeDirectory directory, ServerSoftwar
 
     /** Writes the node's configuration and its argument file: the class path would make the command line too long. */
     ServerCommand sharing(List<String> sharing) {
-        StoredFile.replace(serverProperties(), KafkaProperties.render(node, directory));
+        Map<String, String> files = KafkaProperties.brokerFiles(node, directory);
+        files.forEach(
+                (name, text) -> StoredFile.replace(directory.configuration().resolve(name), text));
+        Optional<String> format = Optional.ofNullable(files.get("storage-format.args"));
         StoredFile.replace(javaArguments(), arguments(sharing));
         List<String> words = new ArrayList<>();
         words.add("@" + javaArguments());
         words.add(KafkaStarter.class.getName());
-        words.add(formatted().toString());
+        // A broker in ZooKeeper mode formats its storage by itself.
+        words.add((format.isPresent() ? formatted() : serverProperties()).toString());
         words.add(serverProperties().toString());
-        words.addAll(formatting());
+        format.ifPresent(arguments -> words.addAll(List.of(arguments.strip().split(" ", -1))));
         return new ServerCommand(List.of(software.java().toString()), words, SmallJava.ENVIRONMENT);
     }
 
@@ -32,31 +38,14 @@ record KafkaCommand(NodeDescription node, NodeDirectory directory, ServerSoftwar
         return directory.configuration().resolve("server.properties");
     }
 
-    /** The file that is there once nothing has to be formatted; with ZooKeeper, a broker does that by itself. */
+    /** The file that exists once the storage is formatted. */
     private Path formatted() {
-        return new KafkaSettings(node.settings()).isOnZooKeeper()
-                ? serverProperties()
-                : Path.of(KafkaProperties.logDirectory(directory)).resolve("meta.properties");
+        return Path.of(KafkaProperties.logDirectories(node, directory).split(",", -1)[0])
+                .resolve("meta.properties");
     }
 
     private Path javaArguments() {
         return directory.configuration().resolve("java.args");
-    }
-
-    /** What the storage tool is told, once, about the node's place in the quorum. */
-    private List<String> formatting() {
-        KafkaSettings settings = new KafkaSettings(node.settings());
-        if (settings.isOnZooKeeper()) {
-            return List.of();
-        }
-        List<String> words = new ArrayList<>(List.of("--cluster-id", settings.clusterId()));
-        if (settings.find(KafkaSettings.INITIAL_CONTROLLERS).isPresent()) {
-            words.add("--initial-controllers");
-            words.add(settings.find(KafkaSettings.INITIAL_CONTROLLERS).get());
-        } else if (settings.find(KafkaSettings.VOTERS).isEmpty() && settings.isController()) {
-            words.add("--no-initial-controllers");
-        }
-        return words;
     }
 
     private String arguments(List<String> sharing) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +55,9 @@ public record KafkaKind() implements ServerKind {
 
     @Override
     public Optional<Map<String, String>> alone(String address) {
-        return Optional.of(Map.of(
+        Map<String, String> settings = new TreeMap<>(Map.of(
+                KafkaSettings.ROLES,
+                KafkaSettings.BOTH_ROLES,
                 KafkaSettings.CLUSTER_ID,
                 KafkaId.derivedFrom(address),
                 KafkaSettings.NODE_ID,
@@ -63,6 +66,8 @@ public record KafkaKind() implements ServerKind {
                 new Endpoint(address, CONTROLLER_PORT).toString(),
                 KafkaSettings.INITIAL_CONTROLLERS,
                 KafkaSettings.initialController(1, address)));
+        settings.putAll(new KafkaSettings(settings).plainListeners(address));
+        return Optional.of(settings);
     }
 
     @Override
@@ -73,20 +78,19 @@ public record KafkaKind() implements ServerKind {
 
     @Override
     public ServerLook look(NodeDescription node) {
-        return new KafkaLook(node.address(), new KafkaSettings(node.settings()).isBroker());
+        return KafkaLook.of(node);
     }
 
     /** All brokers are registered in one cluster, whichever of them a client starts with. */
     @Override
     public Optional<String> apart(List<NodeDescription> nodes) {
-        Set<String> addresses = nodes.stream()
-                .filter(node -> new KafkaSettings(node.settings()).isBroker())
-                .map(NodeDescription::address)
-                .collect(Collectors.toSet());
-        for (String address : addresses) {
-            Set<String> seen = new KafkaLook(address, true).brokers();
+        List<KafkaLook> brokers =
+                nodes.stream().map(KafkaLook::of).filter(KafkaLook::isBroker).toList();
+        Set<String> addresses = brokers.stream().map(KafkaLook::address).collect(Collectors.toSet());
+        for (KafkaLook broker : brokers) {
+            Set<String> seen = broker.brokers();
             if (!seen.containsAll(addresses)) {
-                return Optional.of(address + " sees only " + seen + " of " + addresses);
+                return Optional.of(broker.address() + " sees only " + seen + " of " + addresses);
             }
         }
         return Optional.empty();

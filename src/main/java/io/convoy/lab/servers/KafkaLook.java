@@ -2,6 +2,7 @@ package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.files.LoopbackAddresses;
+import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.Pause;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,9 +15,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 
 /** Looks at a running Kafka node from outside. */
-record KafkaLook(String address, boolean isBroker) implements ServerLook {
+record KafkaLook(String address, int port, boolean isBroker) implements ServerLook {
 
     private static final Duration LIMIT = Duration.ofSeconds(4);
+
+    static KafkaLook of(NodeDescription node) {
+        KafkaSettings settings = new KafkaSettings(node.settings());
+        return new KafkaLook(node.address(), settings.port(), settings.isBroker());
+    }
 
     /** A broker opens its port once it has read the cluster's metadata; clients get it when it is also registered. */
     @Override
@@ -26,13 +32,13 @@ record KafkaLook(String address, boolean isBroker) implements ServerLook {
 
     @Override
     public Optional<String> comingUp() {
-        Endpoint endpoint = new Endpoint(address, isBroker ? KafkaKind.BROKER_PORT : KafkaKind.CONTROLLER_PORT);
+        Endpoint endpoint = new Endpoint(address, port);
         return LoopbackAddresses.unanswered(endpoint);
     }
 
     /** The addresses of all registered brokers, by the word of whichever the client asks; empty while none answers. */
     Set<String> brokers() {
-        Admin admin = new KafkaRoute(new Endpoint(address, KafkaKind.BROKER_PORT).toString()).admin(LIMIT);
+        Admin admin = new KafkaRoute(new Endpoint(address, port).toString()).admin(LIMIT);
         try {
             return admin.describeCluster().nodes().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS).stream()
                     .map(Node::host)

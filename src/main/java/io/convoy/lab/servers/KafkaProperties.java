@@ -1,72 +1,84 @@
 package io.convoy.lab.servers;
 
-import io.convoy.inventory.model.Endpoint;
+import io.convoy.base.ClusterName;
+import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.NodeDirectory;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.files.NodeFiles;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The {@code server.properties} of a small node: what the lab needs, overridden by what the node's settings say. */
+/**
+ * The files of a Kafka node in the lab: those that its order gives to any provisioner, with the deviations that {@code docs/lab.md} lists.
+ */
 final class KafkaProperties {
+
+    /** They save memory and threads. An order's own value takes precedence. */
+    private static final Map<String, String> SMALL = Map.of(
+            "background.threads", "2",
+            "log.cleaner.dedupe.buffer.size", "2097152",
+            "log.index.size.max.bytes", "1048576",
+            "num.io.threads", "4",
+            "num.network.threads", "2");
+
+    private static final Pattern WILDCARD_HOST = Pattern.compile("://(0\\.0\\.0\\.0|\\[::])?:");
 
     private KafkaProperties() {}
 
-    static String render(NodeDescription node, NodeDirectory directory) {
-        KafkaSettings settings = new KafkaSettings(node.settings());
-        Map<String, String> properties = new LinkedHashMap<>(small());
-        properties.putAll(placed(node, settings));
-        properties.put("log.dirs", logDirectory(directory));
-        properties.putAll(settings.serverProperties());
-        // An empty one would be a rack of its own to Kafka.
-        properties.remove("broker.rack", "");
-        return properties.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\") + "\n")
-                .collect(Collectors.joining());
+    /** Returns {@code server.properties}, and for KRaft {@code storage-format.args}, by name. */
+    static Map<String, String> brokerFiles(NodeDescription node, NodeDirectory directory) {
+        Map<String, String> settings = new KafkaSettings(node.settings()).withoutJavaOptions();
+        SMALL.forEach(settings::putIfAbsent);
+        settings.put("log.dirs", logDirectories(node, directory));
+        settings.replaceAll((key, value) -> resolveSecrets(value));
+        return render(node, settings);
     }
 
-    static String logDirectory(NodeDirectory directory) {
-        return directory.data().resolve("log").toString();
+    /** Returns {@code mm2.properties}. MirrorMaker resolves its secret references itself. */
+    static String mirrorMakerFile(NodeDescription node) {
+        return Objects.requireNonNull(
+                render(node, new TreeMap<>(node.settings())).get("mm2.properties"));
     }
 
-    private static Map<String, String> small() {
-        Map<String, String> properties = new LinkedHashMap<>();
-        properties.put("num.network.threads", "2");
-        properties.put("num.io.threads", "4");
-        properties.put("background.threads", "2");
-        properties.put("log.cleaner.dedupe.buffer.size", "2097152");
-        properties.put("log.index.size.max.bytes", "1048576");
-        properties.put("default.replication.factor", "3");
-        properties.put("min.insync.replicas", "2");
-        properties.put("offsets.topic.num.partitions", "5");
-        properties.put("offsets.topic.replication.factor", "3");
-        properties.put("transaction.state.log.num.partitions", "5");
-        properties.put("transaction.state.log.replication.factor", "3");
-        properties.put("transaction.state.log.min.isr", "2");
-        properties.put("group.initial.rebalance.delay.ms", "0");
-        properties.put("auto.create.topics.enable", "false");
-        return properties;
+    static String logDirectories(NodeDescription node, NodeDirectory directory) {
+        return node.settings()
+                .getOrDefault("log.dirs", directory.data().resolve("log").toString());
     }
 
-    private static Map<String, String> placed(NodeDescription node, KafkaSettings settings) {
-        Map<String, String> properties = new LinkedHashMap<>();
-        List<String> listeners = new ArrayList<>();
-        if (settings.isBroker()) {
-            listeners.add("PLAINTEXT://" + new Endpoint(node.address(), KafkaKind.BROKER_PORT));
-            properties.put("inter.broker.listener.name", "PLAINTEXT");
-            properties.put("broker.rack", node.rack());
+    private static Map<String, String> render(NodeDescription node, Map<String, String> settings) {
+        if (!settings.containsKey(KafkaSettings.LISTENERS) && !settings.containsKey("host.name")) {
+            throw new LabException(
+                    "The order for " + node.node() + " has no listeners, so the node would listen on every interface");
         }
-        if (settings.isController()) {
-            listeners.add("CONTROLLER://" + new Endpoint(node.address(), KafkaKind.CONTROLLER_PORT));
+        // All nodes share one machine, on which a node's own loopback address stands for all of its interfaces.
+        for (String key : List.of(KafkaSettings.LISTENERS, "advertised.listeners")) {
+            settings.computeIfPresent(
+                    key, (unused, value) -> WILDCARD_HOST.matcher(value).replaceAll("://" + node.address() + ":"));
         }
-        properties.put("listeners", String.join(",", listeners));
-        properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
-        if (!settings.isOnZooKeeper()) {
-            properties.put("controller.listener.names", "CONTROLLER");
-            properties.put(KafkaSettings.ROLES, KafkaSettings.BOTH_ROLES);
-        }
-        return properties;
+        return NodeFiles.of(new NodeOrder(
+                new ClusterName(node.cluster()),
+                node.node(),
+                new NodeOrder.Placement(node.datacenter(), node.rack(), Optional.empty()),
+                Optional.of(node.address()),
+                node.software(),
+                node.version(),
+                settings));
+    }
+
+    /** The lab installs the files, so it is the one that replaces the references. */
+    private static String resolveSecrets(String value) {
+        return Provisioning.SECRET_REFERENCE
+                .matcher(value)
+                .replaceAll(match -> Matcher.quoteReplacement(new SecretReference(match.group(1))
+                        .find(System.getenv()::get)
+                        .orElseThrow(() -> new LabException("The lab cannot resolve " + match.group()))));
     }
 }

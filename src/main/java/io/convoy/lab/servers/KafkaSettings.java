@@ -1,8 +1,8 @@
 package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.lab.files.LabException;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,6 +26,7 @@ public record KafkaSettings(Map<String, String> all) {
     public static final String JMX_PORT = "jmx.port";
 
     public static final String NODE_ID = "node.id";
+    public static final String LISTENERS = "listeners";
     public static final String ROLES = "process.roles";
     public static final String BOOTSTRAP_CONTROLLERS = "controller.quorum.bootstrap.servers";
     public static final String VOTERS = "controller.quorum.voters";
@@ -40,40 +41,47 @@ public record KafkaSettings(Map<String, String> all) {
                 .formatted(nodeId, new Endpoint(address, KafkaKind.CONTROLLER_PORT), KafkaId.derivedFrom(address));
     }
 
+    /** Returns plain-text listeners on the usual ports for a node with these settings, of which its roles count. */
+    public Map<String, String> plainListeners(String address) {
+        List<String> listeners = new ArrayList<>();
+        Map<String, String> settings = new TreeMap<>();
+        if (isBroker()) {
+            listeners.add("PLAINTEXT://" + new Endpoint(address, KafkaKind.BROKER_PORT));
+        }
+        if (!all.containsKey(ZOOKEEPER)) {
+            settings.put("controller.listener.names", "CONTROLLER");
+        }
+        if (has("controller")) {
+            listeners.add("CONTROLLER://" + new Endpoint(address, KafkaKind.CONTROLLER_PORT));
+        }
+        settings.put(LISTENERS, String.join(",", listeners));
+        return settings;
+    }
+
     boolean isBroker() {
         return has("broker");
     }
 
-    boolean isController() {
-        return !isOnZooKeeper() && has("controller");
-    }
-
-    boolean isOnZooKeeper() {
-        return all.containsKey(ZOOKEEPER);
-    }
-
     private boolean has(String role) {
-        String roles = all.getOrDefault(ROLES, BOTH_ROLES);
-        return Arrays.asList(roles.split("\\s*,\\s*")).contains(role);
+        return all.getOrDefault(ROLES, "broker").contains(role);
     }
 
-    String clusterId() {
-        return find(CLUSTER_ID).orElseThrow(() -> new LabException("A Kafka node's settings lack " + CLUSTER_ID));
+    /** Returns the port on which the node shows that it is up: a broker's first listener, or a controller's. */
+    int port() {
+        String first = all.getOrDefault(LISTENERS, ":" + all.get("port"))
+                .split(",", -1)[0]
+                .strip();
+        return first.matches(".*:\\d{1,5}") ? Integer.parseInt(first.replaceFirst(".*:", "")) : KafkaKind.BROKER_PORT;
     }
 
     Optional<String> find(String key) {
         return Optional.ofNullable(all.get(key));
     }
 
-    /** What goes into {@code server.properties} as it is. */
-    Map<String, String> serverProperties() {
-        Map<String, String> properties = new TreeMap<>(all);
-        properties
-                .keySet()
-                .removeIf(key -> key.equals(CLUSTER_ID)
-                        || key.equals(INITIAL_CONTROLLERS)
-                        || key.equals(JMX_PORT)
-                        || key.startsWith("-D"));
-        return properties;
+    /** Returns the settings that are not meant for the JVM. */
+    Map<String, String> withoutJavaOptions() {
+        Map<String, String> settings = new TreeMap<>(all);
+        settings.keySet().removeIf(key -> key.equals(JMX_PORT) || key.startsWith("-D"));
+        return settings;
     }
 }

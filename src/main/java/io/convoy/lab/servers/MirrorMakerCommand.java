@@ -9,9 +9,6 @@ import io.convoy.lab.software.SmallJava;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** How one MirrorMaker is configured and started. */
 record MirrorMakerCommand(NodeDescription node, NodeDirectory directory, ServerSoftware software) {
@@ -21,7 +18,7 @@ record MirrorMakerCommand(NodeDescription node, NodeDirectory directory, ServerS
     ServerCommand start() {
         Path properties = directory.configuration().resolve("mm2.properties");
         Path arguments = directory.configuration().resolve("java.args");
-        StoredFile.replace(properties, properties());
+        StoredFile.replace(properties, KafkaProperties.mirrorMakerFile(node));
         StoredFile.replace(arguments, arguments());
         return new ServerCommand(
                 List.of(software.java().toString()),
@@ -31,15 +28,6 @@ record MirrorMakerCommand(NodeDescription node, NodeDirectory directory, ServerS
                         "org.apache.kafka.connect.mirror.MirrorMaker",
                         properties.toString()),
                 SmallJava.ENVIRONMENT);
-    }
-
-    private String properties() {
-        Map<String, String> settings = new TreeMap<>(node.settings());
-        // One that was ordered without an address would listen on all addresses of this machine.
-        settings.put("listeners", "http://" + node.address() + ":" + MirrorMakerKind.REST_PORT);
-        return settings.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\") + "\n")
-                .collect(Collectors.joining());
     }
 
     private String arguments() {

@@ -104,7 +104,10 @@ final class HandCommands {
                 s -> "DELETE FROM system.available_ranges_v2 WHERE keyspace_name = '…', on every node of "
                         + s.datacenter());
         say(CheckPartitions.class, s -> "kafka-topics.sh" + KAFKA + "--describe --under-replicated-partitions");
-        say(JoinBrokers.class, s -> "kafka-broker-api-versions.sh" + KAFKA.stripTrailing());
+        say(
+                JoinBrokers.class,
+                s -> "kafka-configs.sh" + KAFKA
+                        + "--describe --all --entity-type brokers --entity-name N, for an old broker and each new one");
         say(
                 MovePartitions.class,
                 s -> "kafka-reassign-partitions.sh" + KAFKA + "--generate --topics-to-move-json-file topics.json"
@@ -116,9 +119,12 @@ final class HandCommands {
                         + ", then --verify until no reassignment is in progress");
         say(
                 LeaveBrokers.class,
-                s -> "kafka-cluster.sh unregister" + KAFKA + "--id N, for each of "
-                        + numbers(
-                                s.brokers().stream().map(broker -> broker.id()).toList()));
+                s -> s.zookeeper().orElse(false)
+                        ? "zookeeper-shell.sh HOST:PORT/CHROOT ls /brokers/ids; a broker's entry disappears when it stops"
+                        : "kafka-cluster.sh unregister" + KAFKA + "--id N, for each of "
+                                + numbers(s.brokers().stream()
+                                        .map(broker -> broker.id())
+                                        .toList()));
         say(
                 NameClients.class,
                 s -> "kafka-configs.sh" + KAFKA + "--alter --entity-type clients --entity-name convoy --"

@@ -206,7 +206,8 @@ final class StepGlossary {
         say(
                 JoinBrokers.class,
                 s -> "The brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
-                        + " are up, each in its planned rack.");
+                        + " are up, each in its planned rack, and their effective settings match those of the old"
+                        + " brokers and of this plan.");
         say(
                 LeaveBrokers.class,
                 s -> "The brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
@@ -294,7 +295,10 @@ final class StepGlossary {
         say(
                 ProvisionNodes.class,
                 s -> names(s.nodes()) + " run " + s.software() + " " + s.version() + " in " + code(s.datacenter())
-                        + ", with " + settings(s.settings()) + ".");
+                        + ", with " + settings(s.settings()) + "."
+                        + s.nodeSettings().orElse(Map.of()).entrySet().stream()
+                                .map(own -> " " + code(own.getKey()) + " also has " + settings(own.getValue()) + ".")
+                                .collect(Collectors.joining()));
         say(
                 Pretend.class,
                 s -> "Nothing is changed: Convoy waits for " + DurationWords.of(s.lasting()) + " instead of " + s.work()

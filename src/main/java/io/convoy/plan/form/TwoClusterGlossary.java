@@ -32,7 +32,9 @@ final class TwoClusterGlossary {
         say(
                 FoundCluster.class,
                 s -> "The brokers " + StepGlossary.brokers(s.brokers()) + " of " + code(s.datacenter())
-                        + " form a separate cluster, " + code(s.clusterId()) + ", each in its rack.");
+                        + " form a separate cluster, " + code(s.clusterId())
+                        + ", each in its rack, and their effective settings"
+                        + " match those of the source and of this plan.");
         say(
                 MakeTopics.class,
                 s -> "Every topic of " + code(s.source()) + " except internal ones exists in " + code(s.destination())

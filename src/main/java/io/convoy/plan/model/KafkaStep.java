@@ -17,15 +17,28 @@ public sealed interface KafkaStep extends Step {
         }
     }
 
-    /** Every one of these brokers is registered and alive, in its rack. */
-    record JoinBrokers(String datacenter, List<PlannedBroker> brokers) implements KafkaStep {
+    /**
+     * Every one of these brokers is registered and alive, in its rack, and its effective settings match those of the old brokers.
+     *
+     * @param settings the values that the plan orders instead of the old brokers'; absent in plans of earlier releases
+     */
+    record JoinBrokers(String datacenter, List<PlannedBroker> brokers, Optional<Map<String, String>> settings)
+            implements KafkaStep {
+
         public JoinBrokers {
             brokers = List.copyOf(brokers);
+            settings = settings.map(values -> Collections.unmodifiableMap(new TreeMap<>(values)));
         }
     }
 
-    /** None of these brokers is registered; none of them held a replica when it left. */
-    record LeaveBrokers(String datacenter, List<PlannedBroker> brokers) implements KafkaStep {
+    /**
+     * None of these brokers is registered; none of them held a replica when it left.
+     *
+     * @param zookeeper true where the registration is in ZooKeeper and ends by itself when a broker stops
+     */
+    record LeaveBrokers(String datacenter, List<PlannedBroker> brokers, Optional<Boolean> zookeeper)
+            implements KafkaStep {
+
         public LeaveBrokers {
             brokers = List.copyOf(brokers);
         }

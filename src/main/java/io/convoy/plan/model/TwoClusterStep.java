@@ -1,15 +1,27 @@
 package io.convoy.plan.model;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Steps that move an Apache Kafka cluster into a second one; clusters are named by the datacenters that they stand in. */
 public sealed interface TwoClusterStep extends Step {
 
-    /** These brokers and no others are a cluster of their own, with this id. */
-    record FoundCluster(String datacenter, String clusterId, List<PlannedBroker> brokers) implements TwoClusterStep {
+    /**
+     * These brokers and no others are a cluster of their own, with this id, and their effective settings match those of the source.
+     *
+     * @param settings the values that the plan orders instead of the source's; absent in plans of earlier releases
+     */
+    record FoundCluster(
+            String datacenter, String clusterId, List<PlannedBroker> brokers, Optional<Map<String, String>> settings)
+            implements TwoClusterStep {
+
         public FoundCluster {
             brokers = List.copyOf(brokers);
+            settings = settings.map(values -> Collections.unmodifiableMap(new TreeMap<>(values)));
         }
     }
 

@@ -2,14 +2,64 @@ package io.convoy.provision.files;
 
 import io.convoy.provision.NodeOrder;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Renders the files of a Kafka broker, a controller or a MirrorMaker worker. */
 final class KafkaFiles {
 
+    /** Kafka's own default is below {@code /tmp}, which many systems empty at every boot. */
+    private static final String DEFAULT_LOG_DIRECTORY = "/var/lib/kafka/data";
+
+    private static final String CLUSTER_ID = "cluster.id";
+    private static final String INITIAL_CONTROLLERS = "initial.controllers";
+
     private KafkaFiles() {}
 
+    /**
+     * Returns {@code mm2.properties}, or {@code server.properties} and for KRaft {@code storage-format.args}: the arguments that follow
+     * {@code kafka-storage.sh format --config server.properties}.
+     */
     static Map<String, String> of(NodeOrder order) {
-        String name = order.software().equals("kafka") ? "server.properties" : "mm2.properties";
-        return Map.of(name, PropertiesText.of(order.settings()));
+        if (!order.software().equals("kafka")) {
+            return Map.of("mm2.properties", PropertiesText.of(order.settings()));
+        }
+        String properties = PropertiesText.of(serverProperties(order.settings()));
+        return order.settings().containsKey(CLUSTER_ID) && !isOnZooKeeper(order.settings())
+                ? Map.of("server.properties", properties, "storage-format.args", formatArguments(order.settings()))
+                : Map.of("server.properties", properties);
+    }
+
+    private static Map<String, String> serverProperties(Map<String, String> settings) {
+        Map<String, String> properties = new TreeMap<>(settings);
+        properties.remove(CLUSTER_ID);
+        properties.remove(INITIAL_CONTROLLERS);
+        // Plans of earlier releases say "no rack" with an empty value, which Kafka would take for a rack.
+        properties.remove("broker.rack", "");
+        if (isOnZooKeeper(settings)) {
+            // Before 3.1 a broker in ZooKeeper mode ignores node.id and generates an id.
+            Optional.ofNullable(properties.remove(NodeOrder.NUMBER))
+                    .ifPresent(id -> properties.putIfAbsent("broker.id", id));
+        }
+        if (!properties.containsKey("log.dir")) {
+            properties.putIfAbsent("log.dirs", DEFAULT_LOG_DIRECTORY);
+        }
+        return properties;
+    }
+
+    private static String formatArguments(Map<String, String> settings) {
+        String arguments = "--cluster-id=" + settings.get(CLUSTER_ID);
+        boolean isDynamicController = settings.getOrDefault("process.roles", "").contains("controller")
+                && !settings.containsKey("controller.quorum.voters");
+        if (isDynamicController) {
+            arguments += settings.containsKey(INITIAL_CONTROLLERS)
+                    ? " --initial-controllers=" + settings.get(INITIAL_CONTROLLERS)
+                    : " --no-initial-controllers";
+        }
+        return arguments + "\n";
+    }
+
+    private static boolean isOnZooKeeper(Map<String, String> settings) {
+        return settings.containsKey("zookeeper.connect");
     }
 }

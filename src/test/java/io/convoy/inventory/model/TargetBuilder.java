@@ -14,6 +14,7 @@ public final class TargetBuilder {
     private Optional<Access> access;
     private List<KeyspaceWish> keyspaces;
     private Optional<Integer> mirrorWorkers;
+    private Provisioning provisioning;
 
     public TargetBuilder(Target like) {
         this.like = like;
@@ -22,6 +23,7 @@ public final class TargetBuilder {
         this.access = like.access();
         this.keyspaces = like.keyspaces();
         this.mirrorWorkers = like.mirrorWorkers();
+        this.provisioning = like.provisioning();
     }
 
     public TargetBuilder datacenters(List<TargetDatacenter> datacenters) {
@@ -49,6 +51,11 @@ public final class TargetBuilder {
         return this;
     }
 
+    public TargetBuilder provisioning(Provisioning provisioning) {
+        this.provisioning = provisioning;
+        return this;
+    }
+
     public Target build() {
         return new Target(
                 like.strategy(),
@@ -61,6 +68,6 @@ public final class TargetBuilder {
                 like.clients(),
                 keyspaces,
                 mirrorWorkers,
-                Provisioning.DEFAULT);
+                provisioning);
     }
 }

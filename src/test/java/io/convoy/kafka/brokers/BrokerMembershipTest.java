@@ -3,11 +3,17 @@ package io.convoy.kafka.brokers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.kafka.model.PaymentsView;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
+import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.Provisioners;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,10 +44,63 @@ class BrokerMembershipTest {
     }
 
     @Test
-    void whoeverStopsControllersIsToldTo() {
-        assertThat(LateVotes.stopping(new ProvisionState.Underway("Stop c1 and keep its data")))
-                .contains(": Stop c1 and keep its data");
-        assertThat(LateVotes.stopping(new ProvisionState.Stopped("10.0.0.1"))).isEmpty();
+    void aVoterKeepsItsVoteUntilItHasStoppedAndTheOperatorIsToldToStopIt() {
+        assertThat(LateVotes.stopping(1, new ProvisionState.ActionRequired("Stop c1 and keep its data", false)))
+                .get()
+                .isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
+                                needs.request().instructions())
+                        .containsExactly("Stop c1 and keep its data"));
+        assertThat(LateVotes.stopping(1, new ProvisionState.Underway("Ending")))
+                .containsInstanceOf(Outcome.Waiting.class);
+        assertThat(LateVotes.stopping(1, new ProvisionState.Failed("no route")))
+                .containsInstanceOf(Outcome.Failed.class);
+        assertThat(LateVotes.stopping(1, new ProvisionState.Stopped("10.0.0.1")))
+                .isEmpty();
+    }
+
+    @Test
+    void theOperatorIsToldToStopOnlyTheBrokersThatStillRun() {
+        Cluster cluster = PaymentsView.cluster();
+        RetireNodes step =
+                new RetireNodes("dc_old", "kafka", "4.3.1", List.of(node("10.0.0.1", 1), node("10.0.0.2", 2)));
+        List<NodeOrder> orders = step.nodes().stream()
+                .map(node -> NodeOrder.of(cluster, step, node))
+                .toList();
+        EmptyBrokers brokers = new EmptyBrokers(new Provisioners(() -> new OnlyRunning("old-2")));
+
+        assertThat(brokers.stop(cluster, orders))
+                .get()
+                .isInstanceOfSatisfying(
+                        Outcome.NeedsOperator.class,
+                        needs -> assertThat(needs.request().instructions()).containsExactly("Stop old-2"));
+        assertThat(brokers.stop(cluster, orders.subList(0, 1))).containsInstanceOf(Outcome.Waiting.class);
+    }
+
+    /** Answers as the manual provisioner does while one node's port is open. */
+    private record OnlyRunning(String node) implements Provisioner {
+
+        @Override
+        public ProvisionState look(NodeOrder order) {
+            String address = order.address().orElseThrow();
+            return order.node().equals(node)
+                    ? new ProvisionState.Present(address)
+                    : new ProvisionState.Stopped(address);
+        }
+
+        @Override
+        public ProvisionState provide(NodeOrder order) {
+            throw new AssertionError("No broker is started");
+        }
+
+        @Override
+        public ProvisionState stop(NodeOrder order) {
+            return order.node().equals(node) ? new ProvisionState.ActionRequired("Stop " + node, false) : look(order);
+        }
+
+        @Override
+        public ProvisionState retire(NodeOrder order) {
+            throw new AssertionError("No broker is deleted");
+        }
     }
 
     @Test

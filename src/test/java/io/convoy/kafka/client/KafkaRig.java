@@ -18,6 +18,7 @@ import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.TargetDatacenter;
 import io.convoy.inventory.model.TargetBuilder;
@@ -203,6 +204,19 @@ public final class KafkaRig implements AutoCloseable {
 
     public static KafkaCluster withMirrorWorkers(KafkaCluster cluster, int workers) {
         return with(cluster, cluster.access(), target -> target.mirrorWorkers(workers));
+    }
+
+    /** The same cluster, whose inventory has these {@code target.settings}. */
+    public KafkaRig withTargetSettings(Map<String, String> settings) {
+        return new KafkaRig(withChoices(cluster, Optional.empty(), settings));
+    }
+
+    public static KafkaCluster withChoices(
+            KafkaCluster cluster, Optional<String> version, Map<String, String> settings) {
+        return with(
+                cluster,
+                cluster.access(),
+                target -> target.provisioning(new Provisioning(Optional.empty(), version, settings)));
     }
 
     private static KafkaCluster with(

@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ClientWatchTest {
 
@@ -72,11 +74,26 @@ class ClientWatchTest {
     }
 
     @Test
-    void looksThatAreFurtherApartThanBrokersRememberBeginTheCountAgain() {
+    void aSlowPollCountsOnlyAsLongAsBrokersRememberAndALongPauseRestartsTheCount() {
         ClientWatch watch = after(ClientWatch.begin(members(Map.of()), BEGIN), 9, members(Map.of()));
+        ClientWatch slow = after(watch, 39, members(Map.of()));
 
         assertThat(watch.quiet()).isEqualTo(Duration.ofSeconds(9));
-        assertThat(after(watch, 20, members(Map.of())).quiet()).isZero();
+        assertThat(slow.quiet()).isEqualTo(Duration.ofSeconds(19));
+        assertThat(after(slow, 69, members(Map.of())).quiet()).isEqualTo(Duration.ofSeconds(29));
+        assertThat(after(slow, 160, members(Map.of())).quiet()).isZero();
+    }
+
+    @Test
+    @Timeout(60)
+    void followsTensOfThousandsOfProducers() {
+        ProducerTrace[] traces =
+                IntStream.range(0, 50_000).mapToObj(id -> trace(id + "/0", 1)).toArray(ProducerTrace[]::new);
+        ClientWatch watch = ClientWatch.begin(producers(traces), BEGIN);
+        traces[7] = trace("7/0", 2);
+
+        assertThat(watch.next(producers(traces), BEGIN.plusSeconds(4)).left())
+                .containsExactly("producer 7/0, running since before this step");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.Node;
+import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
@@ -26,7 +27,7 @@ class DiscoveredKafkaTest {
     private static final Access WAY =
             new Access(List.of(new Endpoint("10.9.1.1", 9092)), Optional.empty(), Optional.empty());
     private static final BrokerFacts FACTS =
-            new BrokerFacts("3.9", "10.9.0.1:2181,10.9.0.2:2181/clicks", 7, Map.of("CLIENTS", "SASL_SSL"));
+            new BrokerFacts("3.9", false, "10.9.0.1:2181,10.9.0.2:2181/clicks", 7, Map.of("CLIENTS", "SASL_SSL"));
 
     @Test
     void aRunningClusterBecomesOneOfTheInventory() {
@@ -47,12 +48,29 @@ class DiscoveredKafkaTest {
 
     @Test
     void whoRunsItsBrokersBecomesALabel() {
-        BrokerFacts facts = new BrokerFacts("4.3", "", 0, Map.of("REPLICATION-9091", "SSL", "TLS-9093", "SSL"));
+        BrokerFacts facts = new BrokerFacts("4.3", false, "", 0, Map.of("REPLICATION-9091", "SSL", "TLS-9093", "SSL"));
 
         assertThat(DiscoveredKafka.of(view(), Optional.empty(), facts, WAY).labels())
                 .containsEntry("brokers-run-by", "strimzi");
         assertThat(DiscoveredKafka.of(view(), Optional.empty(), FACTS, WAY).labels())
                 .doesNotContainKey("brokers-run-by");
+    }
+
+    @Test
+    void aPinnedProtocolIsTheVersionOnlyAsAMarkedGuess() {
+        Map<String, String> pinned = Map.of("inter.broker.protocol.version", "2.3-IV1");
+        BrokerFile revealing = new BrokerFile(
+                pinned, Set.of(), List.of(), new BrokerFile.Running(pinned, Map.of(), Optional.of("2.8")));
+
+        KafkaCluster known =
+                DiscoveredKafka.of(view(), Optional.empty(), BrokerFacts.of(revealing, Optional.empty(), 0), WAY);
+        KafkaCluster guessed = DiscoveredKafka.of(
+                view(), Optional.empty(), BrokerFacts.of(new BrokerFile(pinned, Set.of()), Optional.empty(), 0), WAY);
+
+        assertThat(known.version()).isEqualTo("2.8");
+        assertThat(known.labels()).doesNotContainKey("version-guessed-from");
+        assertThat(guessed.version()).isEqualTo("2.3");
+        assertThat(guessed.labels()).containsEntry("version-guessed-from", "inter.broker.protocol.version");
     }
 
     private static KafkaView view() {

@@ -145,7 +145,17 @@ public final class PaymentsView {
                 quorum,
                 Optional.empty(),
                 new BrokerFile(
-                        Map.of("default.replication.factor", "3", "log.dirs", "/data", "min.insync.replicas", "2"),
+                        Map.of(
+                                "controller.listener.names",
+                                "CONTROLLER",
+                                "default.replication.factor",
+                                "3",
+                                "listeners",
+                                "PLAINTEXT://127.21.1.1:9092,CONTROLLER://127.21.1.1:9093",
+                                "log.dirs",
+                                "/data",
+                                "min.insync.replicas",
+                                "2"),
                         Set.of()),
                 Traffic.UNKNOWN);
     }

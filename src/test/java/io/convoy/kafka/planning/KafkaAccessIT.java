@@ -24,6 +24,7 @@ import io.convoy.plan.model.Finding.Severity;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.PlannedNode;
+import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import java.time.Duration;
 import java.util.List;
@@ -107,29 +108,42 @@ class KafkaAccessIT {
     }
 
     @Test
-    void aBrokerWithoutTheListenerBetweenBrokersDoesNotStartAndOneWithoutClientsGetsNoPartition() {
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION);
+    void aBrokerWithoutTheListenerBetweenBrokersDoesNotStartAndOneWithOtherListenersGetsNoPartition() {
+        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION).withTargetSettings(TestPair.targetSettings(Map.of()));
         LabSteps steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
         ProvisionNodes provision = steps.apply("provision-dc_to", ProvisionNodes.class);
         PlannedNode first = provision.nodes().get(0);
         assertThat(provision.settings())
                 .containsEntry("inter.broker.listener.name", "PLAINTEXT")
-                .containsEntry("listener.name.scram.sasl.enabled.mechanisms", "SCRAM-SHA-512")
-                .doesNotContainKeys("ssl.keystore.location", "ssl.keystore.password", "listeners");
+                .containsEntry("listener.name.scram.sasl.enabled.mechanisms", "SCRAM-SHA-512");
+        assertThat(PlanForm.yaml(steps.plan())).doesNotContain(SecuredListeners.PASSWORD, "store-password");
 
         ProvisionState without = steps.until(
-                ProvisionState.Failed.class, provision, first, Map.of("inter.broker.listener.name", "MUTUAL"));
+                ProvisionState.Failed.class, provision, first, Map.of("inter.broker.listener.name", "INTERNAL"));
         assertThat(without.toString())
                 .contains("inter.broker.listener.name must be a listener name defined in advertised.listeners");
         steps.discard(provision, first);
 
-        steps.until(ProvisionState.Present.class, provision, first, Map.of());
+        String listeners = "PLAINTEXT://%1$s:9092,CONTROLLER://%1$s:9093,SCRAM://%1$s:9094,MUTUAL://%1$s:9096"
+                .formatted(NodeOrder.ADDRESS);
+        steps.until(
+                ProvisionState.Present.class,
+                provision,
+                first,
+                Map.of(
+                        "listeners", listeners,
+                        "advertised.listeners", listeners,
+                        "listener.name.mutual.ssl.client.auth", "none"));
         JoinBrokers join = steps.apply("join-dc_to", JoinBrokers.class);
         Outcome outcome = rig.until(
                 new JoinBrokersHandler(rig.links()),
-                new JoinBrokers(join.datacenter(), join.brokers().subList(0, 1)),
+                new JoinBrokers(join.datacenter(), join.brokers().subList(0, 1), join.settings()),
                 Outcome.Blocked.class::isInstance);
-        assertThat(outcome.toString()).contains("lacks listeners that the old brokers have: MUTUAL, PLAIN, SCRAM");
+
+        assertThat(outcome.toString())
+                .contains("dc-to-1: listener PLAIN is not set, expected SASL_PLAINTEXT")
+                .contains("dc-to-1: listener.name.mutual.ssl.client.auth is none, expected required")
+                .doesNotContain("listener SCRAM");
     }
 
     @Test

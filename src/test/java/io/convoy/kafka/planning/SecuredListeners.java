@@ -7,6 +7,7 @@ import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
+import io.convoy.inventory.model.Provisioning;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -72,6 +74,14 @@ public final class SecuredListeners {
         return settings;
     }
 
+    /** Returns references to the values of {@link #settings} that Kafka hides, as an operator writes them into {@code target.settings}. */
+    public Map<String, String> secretReferences() {
+        return settings().keySet().stream()
+                .filter(Provisioning::isSecret)
+                .collect(Collectors.toMap(
+                        key -> key, key -> "${" + reference(key).value() + "}"));
+    }
+
     /** Makes what the settings name; before the broker starts. */
     public void makeSecrets() {
         try {
@@ -82,6 +92,9 @@ public final class SecuredListeners {
             write("ledger.user", USER);
             write("ledger.password", PASSWORD);
             write("store", STORE_PASSWORD);
+            for (String key : secretReferences().keySet()) {
+                write(key, settings().getOrDefault(key, ""));
+            }
         } catch (Exception e) {
             throw new AssertionError("No secrets for the lab", e);
         }

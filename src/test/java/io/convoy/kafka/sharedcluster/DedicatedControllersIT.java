@@ -54,9 +54,9 @@ class DedicatedControllersIT {
             KafkaLayout.first("ledger", "dc_old_c", "127.23.1", 3).asControllers();
     private static final KafkaLayout SOURCE = new KafkaLayout(
                     CONTROLLERS.cluster(),
-                    new Brokers("dc_old", "127.23.2", 3, 11, KafkaLayout.USUAL_VERSION, 3),
+                    new Brokers("dc_old", "127.23.2", 3, 11, KafkaLayout.USUAL_VERSION, 0),
                     List.of(),
-                    Map.of("broker.rack", ""))
+                    Map.of())
             .ledBy(CONTROLLERS);
     private static final KafkaLayout DESTINATION = SOURCE.beside("dc_new", "127.23.3", 3);
     private static final KafkaLayout NEW_CONTROLLERS = SOURCE.beside("dc_new_c", "127.23.4", 3);

@@ -25,7 +25,7 @@ class LinkSpeedTest {
         assertThat(far.settings())
                 .containsEntry("replica.socket.receive.buffer.bytes", "-1")
                 .containsEntry("num.replica.fetchers", "3");
-        assertThat(BrokerSettings.of(far.move())).containsAllEntriesOf(far.settings());
+        assertThat(BrokerSettings.brokers(far.move()).settings()).containsAllEntriesOf(far.settings());
     }
 
     @Test

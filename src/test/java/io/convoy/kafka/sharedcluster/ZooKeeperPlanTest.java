@@ -111,7 +111,8 @@ class ZooKeeperPlanTest {
                         .containsEntry("default.replication.factor", "3")
                         .containsEntry("inter.broker.listener.name", "PLAINTEXT")
                         .containsEntry("zookeeper.connect", "127.31.3.1:2181,127.31.3.2:2181,127.31.3.3:2181/clicks")
-                        .doesNotContainKeys("log.dirs", "listeners", "broker.rack"));
+                        .containsEntry("listeners", "PLAINTEXT://${node.address}:9092")
+                        .doesNotContainKeys("log.dirs", "broker.rack"));
     }
 
     @Test
@@ -123,13 +124,14 @@ class ZooKeeperPlanTest {
 
     private static @Nullable String session(Map<String, String> oldFile) {
         SharedClusterMigration move = move(Condition.LEADER);
-        return BrokerSettings.of(new SharedClusterMigration(
+        return BrokerSettings.brokers(new SharedClusterMigration(
                         move.nodes(),
                         move.observed(),
                         move.quorum(),
                         move.zookeeper(),
                         new BrokerFile(oldFile, Set.of()),
                         move.traffic()))
+                .settings()
                 .get("zookeeper.session.timeout.ms");
     }
 

@@ -63,7 +63,8 @@ class DrainOutMigrationIT {
         TestPair.createTopic("paid", 1, Map.of());
         sendInOneTransaction("paid", 5);
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
-        rig = new KafkaRig(SOURCE, DESTINATION, DrainOutPlan.STRATEGY);
+        rig = new KafkaRig(SOURCE, DESTINATION, DrainOutPlan.STRATEGY)
+                .withTargetSettings(TestPair.targetSettings(Map.of()));
         TwoClusterMigration move = TwoClusterMigration.of(MovingNodes.of(rig.cluster()), source());
         plan = DrainOutPlan.of("lab", move);
         steps = new LabSteps(plan, rig.cluster());

@@ -38,15 +38,10 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
 
     /** Carries out a step of kind {@link ProvisionNodes}: all of its nodes start at once. */
     public void provide(String word) {
-        provide(word, Map.of());
-    }
-
-    /** The same with further settings, as whoever looks after the nodes may have. */
-    void provide(String word, Map<String, String> further) {
         ProvisionNodes step = apply(word, ProvisionNodes.class);
         LabProvisioner provisioner = TestLab.provisioner();
         List<NodeOrder> orders = step.nodes().stream()
-                .map(node -> NodeOrder.of(cluster, with(further, step), node))
+                .map(node -> NodeOrder.of(cluster, step, node))
                 .toList();
         orders.forEach(provisioner::provide);
         orders.forEach(order -> await().atMost(Duration.ofMinutes(3))
@@ -67,7 +62,8 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
     private static ProvisionNodes with(Map<String, String> further, ProvisionNodes step) {
         Map<String, String> settings = new HashMap<>(step.settings());
         settings.putAll(further);
-        return new ProvisionNodes(step.datacenter(), step.software(), step.version(), step.nodes(), settings);
+        return new ProvisionNodes(
+                step.datacenter(), step.software(), step.version(), step.nodes(), settings, step.nodeSettings());
     }
 
     public void discard(ProvisionNodes step, PlannedNode node) {

@@ -2,6 +2,8 @@ package io.convoy.kafka.twoclusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Progress;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.kafka.client.KafkaRig;
@@ -64,7 +66,7 @@ class MirrorKeeperTest {
                 new MirrorFailure("MirrorSourceConnector-0", "", "RecordTooLargeException: too large", NOW);
         MirrorKeeper keeper = keeper(recorder, Optional.of(failure));
 
-        assertThat(keeper.tend(cluster, NOW))
+        assertThat(keeper.tend(cluster, NOW).map(MirrorKeeper.Trouble::detail))
                 .contains("MirrorMaker's MirrorSourceConnector-0 has failed: RecordTooLargeException: too large."
                         + " Convoy restarts MirrorMaker every 2 min until it works");
         keeper.tend(cluster, NOW.plusSeconds(119));
@@ -111,8 +113,25 @@ class MirrorKeeperTest {
                 .containsEntry("listeners", "http://" + order.address().orElseThrow() + ":8083"));
     }
 
+    @Test
+    void theOperatorIsAskedToStartItWhereNodesAreStartedByHand() {
+        Recorder manual = new Recorder(new ProvisionState.ActionRequired("Start dc_new-mirror", false));
+
+        Outcome outcome = keeper(manual, Optional.empty())
+                .tend(cluster, NOW)
+                .orElseThrow()
+                .outcome(Progress.unmeasured("copying"), Duration.ofSeconds(1));
+
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
+                        needs.request().instructions())
+                .containsExactly("Start dc_new-mirror"));
+    }
+
     private String tend(ProvisionState state) {
-        return keeper(new Recorder(state), Optional.empty()).tend(cluster, NOW).orElseThrow();
+        return keeper(new Recorder(state), Optional.empty())
+                .tend(cluster, NOW)
+                .orElseThrow()
+                .detail();
     }
 
     private static MirrorKeeper keeper(Recorder recorder, Optional<MirrorFailure> failure) {

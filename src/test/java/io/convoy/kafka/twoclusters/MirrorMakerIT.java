@@ -96,7 +96,8 @@ class MirrorMakerIT {
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(SOURCE, DESTINATION, MirrorMakerPlan.STRATEGY)
                 .reachedBy(TestPair.LISTENERS.scram(SecuredListeners.LOGIN), Optional.of(everybody()))
-                .withMirrorWorkers(2);
+                .withMirrorWorkers(2)
+                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
         TwoClusterMigration move = TwoClusterMigration.of(MovingNodes.of(rig.cluster()), side(FROM));
         plan = MirrorMakerPlan.of("lab", move);
         steps = new LabSteps(plan, rig.cluster());
@@ -113,7 +114,7 @@ class MirrorMakerIT {
     @Order(1)
     void aMirrorMakerIsStartedBesideASecondCluster() {
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
-        steps.provide("provision-dc_to", TestPair.AUTHORIZER);
+        steps.provide("provision-dc_to");
         rig.complete(new FoundClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
         rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
 

@@ -57,7 +57,7 @@ class PrefixedMirrorTrial {
         TestPair.startSource();
         TestPair.createTopic("paid", 1, Map.of());
         send();
-        rig = KafkaRig.prefixed(SOURCE, DESTINATION);
+        rig = KafkaRig.prefixed(SOURCE, DESTINATION).withTargetSettings(TestPair.targetSettings(Map.of()));
         steps = new LabSteps(
                 MirrorMakerPlan.of(
                         "lab",

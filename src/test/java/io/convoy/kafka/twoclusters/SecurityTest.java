@@ -8,15 +8,10 @@ import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
-import io.convoy.kafka.brokers.JoinBrokersHandler;
 import io.convoy.kafka.client.ClientSettings;
 import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.client.NotLetInException;
 import io.convoy.kafka.model.BrokerFile;
-import io.convoy.kafka.model.BrokerId;
-import io.convoy.plan.model.KafkaStep.JoinBrokers;
-import io.convoy.plan.model.PlannedBroker;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,54 +79,11 @@ class SecurityTest {
     }
 
     @Test
-    void newBrokersInheritListenersAndHowOneGetsInThereAndNobodysKeys() {
-        BrokerFile file = new BrokerFile(
-                Map.of(
-                        "listeners", "OUT://10.0.0.1:9094,IN://10.0.0.1:9095,CONTROLLER://10.0.0.1:9093",
-                        "controller.listener.names", "CONTROLLER",
-                        "listener.security.protocol.map", "OUT:SASL_SSL,IN:SSL,CONTROLLER:SSL",
-                        "inter.broker.listener.name", "IN",
-                        "listener.name.out.sasl.enabled.mechanisms", "SCRAM-SHA-512",
-                        "ssl.client.auth", "required",
-                        "ssl.keystore.location", "/etc/kafka/broker-1.p12",
-                        "listener.name.out.ssl.truststore.type", "PEM"),
-                Set.of("ssl.keystore.password"));
-
-        assertThat(file.common())
-                .isEqualTo(Map.of(
-                        "listener.security.protocol.map", "OUT:SASL_SSL,IN:SSL,CONTROLLER:SSL",
-                        "inter.broker.listener.name", "IN",
-                        "listener.name.out.sasl.enabled.mechanisms", "SCRAM-SHA-512",
-                        "ssl.client.auth", "required"));
-        assertThat(file.listeners()).isEqualTo(Map.of("OUT", "SASL_SSL", "IN", "SSL"));
-        assertThat(file.own()).containsExactly("ssl.keystore.location", "ssl.keystore.password");
-        assertThat(file.interBroker()).isEqualTo("IN");
-    }
-
-    @Test
     void theListenerBetweenBrokersIsSaidEvenWhereItWasKafkasDefaultAndNotTwice() {
         assertThat(new BrokerFile(Map.of("listeners", "PLAINTEXT://:9092"), Set.of()).common())
                 .isEqualTo(Map.of("inter.broker.listener.name", "PLAINTEXT"));
         assertThat(new BrokerFile(Map.of("security.inter.broker.protocol", "SSL"), Set.of()).common())
                 .isEqualTo(Map.of("security.inter.broker.protocol", "SSL"));
-    }
-
-    @Test
-    void aNewBrokerWithoutAListenerOfTheOldOnesIsToldApart() {
-        JoinBrokers step = new JoinBrokers(
-                "dc_new",
-                List.of(new PlannedBroker(4, "n4", Optional.empty()), new PlannedBroker(5, "n5", Optional.empty())));
-        Set<String> both = Set.of("IN", "OUT");
-
-        assertThat(JoinBrokersHandler.lacking(step, Map.of(id(1), both, id(4), both, id(5), both)))
-                .isEmpty();
-        assertThat(JoinBrokersHandler.lacking(step, Map.of(id(1), both, id(4), both, id(5), Set.of("IN"))))
-                .hasValueSatisfying(reason ->
-                        assertThat(reason).startsWith("Broker 5 (n5) lacks").contains(": OUT."));
-    }
-
-    private static BrokerId id(int number) {
-        return new BrokerId(number);
     }
 
     private static KafkaConnection way(KafkaSecurity security) {

@@ -44,6 +44,13 @@ public final class TestPair {
         return settings;
     }
 
+    /** Returns the {@code target.settings} for what Kafka hides of the source. */
+    public static Map<String, String> targetSettings(Map<String, String> further) {
+        Map<String, String> settings = new TreeMap<>(LISTENERS.secretReferences());
+        settings.putAll(further);
+        return settings;
+    }
+
     public static void startSource() throws Exception {
         startSource(Map.of());
     }

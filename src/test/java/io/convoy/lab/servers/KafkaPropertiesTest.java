@@ -1,6 +1,7 @@
 package io.convoy.lab.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.NodeDirectory;
@@ -14,6 +15,7 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -62,10 +64,9 @@ class KafkaPropertiesTest {
                 words(FIRST.beside("dc_new", "127.21.2", 3).orders().get(0));
 
         assertThat(founder)
-                .contains("--cluster-id", "--initial-controllers")
                 .last()
                 .asString()
-                .contains("1@127.21.1.1:9093:", "3@127.21.1.3:9093:");
+                .contains("--initial-controllers=1@127.21.1.1:9093:", "3@127.21.1.3:9093:");
         assertThat(joiner).endsWith("--no-initial-controllers");
         assertThat(clusterId(joiner)).isEqualTo(clusterId(founder));
     }
@@ -78,8 +79,43 @@ class KafkaPropertiesTest {
         assertThat(words(joining.orders().get(0))).noneMatch(word -> word.endsWith("controllers"));
     }
 
+    @Test
+    void anOrderGetsNothingButAPathAndSmallerBuffers() throws IOException {
+        Map<String, String> ordered =
+                Map.of("zookeeper.connect", "127.21.9.1:2181", "broker.id", "7", "listeners", "OUT://127.21.1.1:19092");
+
+        assertThat(render(order(ordered)))
+                .containsAllEntriesOf(ordered)
+                .containsOnlyKeys(
+                        "zookeeper.connect",
+                        "broker.id",
+                        "listeners",
+                        "log.dirs",
+                        "background.threads",
+                        "log.cleaner.dedupe.buffer.size",
+                        "log.index.size.max.bytes",
+                        "num.io.threads",
+                        "num.network.threads");
+    }
+
+    @Test
+    void noNodeListensOnEveryInterface() throws IOException {
+        assertThat(render(order(Map.of("listeners", "A://:9092,B://0.0.0.0:9094"))))
+                .containsEntry("listeners", "A://127.21.1.1:9092,B://127.21.1.1:9094");
+        assertThatThrownBy(() -> render(order(Map.of("broker.id", "7")))).hasMessageContaining("has no listeners");
+    }
+
+    private static NodeOrder order(Map<String, String> settings) {
+        NodeOrder any = FIRST.orders().get(0);
+        return new NodeOrder(
+                any.cluster(), any.node(), any.placement(), any.address(), any.software(), any.version(), settings);
+    }
+
     private static String clusterId(List<String> words) {
-        return words.get(words.indexOf("--cluster-id") + 1);
+        return words.stream()
+                .filter(word -> word.startsWith("--cluster-id="))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<String> words(NodeOrder order) {
@@ -92,7 +128,8 @@ class KafkaPropertiesTest {
 
     private Map<String, String> render(NodeOrder order) throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader(KafkaProperties.render(node(order), directory())));
+        properties.load(new StringReader(Objects.requireNonNull(
+                KafkaProperties.brokerFiles(node(order), directory()).get("server.properties"))));
         return properties.stringPropertyNames().stream()
                 .collect(java.util.stream.Collectors.toMap(key -> key, properties::getProperty));
     }

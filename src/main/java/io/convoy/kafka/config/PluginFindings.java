@@ -1,4 +1,4 @@
-package io.convoy.kafka.sharedcluster;
+package io.convoy.kafka.config;
 
 import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.Objection;

@@ -1,0 +1,83 @@
+package io.convoy.kafka.brokers;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.kafka.config.BrokerComparison;
+import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.kafka.model.MovingNodes;
+import io.convoy.plan.model.PlannedBroker;
+import io.convoy.provision.SettingsComparison;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks new brokers before they get any data: all are registered, and their effective settings match the source and the plan.
+ *
+ * @param planned the settings that the plan orders instead of the source's
+ */
+record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String, String> planned) {
+
+    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration LATER = Duration.ofSeconds(10);
+
+    List<BrokerId> ids() {
+        return brokers.stream().map(broker -> new BrokerId(broker.id())).toList();
+    }
+
+    /** Returns a waiting outcome while a broker is not registered. */
+    Optional<Outcome> awaitRegistration(LiveBrokers alive) {
+        List<PlannedBroker> missing = brokers.stream()
+                .filter(broker -> alive.broker(broker.id()).isEmpty())
+                .toList();
+        return missing.stream()
+                .findFirst()
+                .map(first -> Outcome.waiting(
+                        missing.size() + " of " + brokers.size() + " brokers have not joined yet, " + first.node()
+                                + " (" + first.id() + ") among them",
+                        SOON));
+    }
+
+    /** Compares the new brokers with the old broker that has the lowest id, as the plan did. */
+    Outcome compare(Cluster cluster, String clusterId, Map<BrokerId, BrokerFile> old, Map<BrokerId, BrokerFile> fresh) {
+        BrokerFile source = BrokerFile.ofFirst(old);
+        if (old.isEmpty()) {
+            return new Outcome.Blocked(
+                    "No old broker is up, so the settings of " + datacenter
+                            + " cannot be compared. Start an old broker",
+                    LATER);
+        }
+        BrokerComparison comparison = new BrokerComparison(source, planned);
+        SettingsComparison result = comparison.result();
+        for (PlannedBroker broker : brokers) {
+            comparison.compare(broker, fresh.getOrDefault(new BrokerId(broker.id()), BrokerFile.UNSEEN));
+            if (source.running().effective().isEmpty()) {
+                result.notChecked(
+                        broker.node(), "settings that the plan does not name, because the source reports none");
+            }
+        }
+        MovingNodes.of(cluster)
+                .targetControllers()
+                .forEach(controller -> result.notChecked(
+                        controller.name(), "all settings, because Convoy does not connect to dedicated controllers"));
+        Provisioning.of(cluster).serverSettings().forEach((key, value) -> {
+            if (value.equals(planned.get(key))) {
+                result.deliberate(key, value);
+            }
+        });
+        if (result.hasCriticalDifferences()) {
+            return result.outcome();
+        }
+        List<String> evidence = new ArrayList<>(result.evidence());
+        evidence.add(
+                0,
+                "All " + brokers.size() + " brokers of " + datacenter + " are up in their racks, in the cluster "
+                        + clusterId);
+        return new Outcome.Done(evidence);
+    }
+}

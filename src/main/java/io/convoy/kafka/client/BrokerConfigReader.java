@@ -1,0 +1,105 @@
+package io.convoy.kafka.client;
+
+import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSynonym;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Reads the configuration of running brokers with {@code describeConfigs}. */
+final class BrokerConfigReader {
+
+    private static final String PROTOCOL_VERSION = "inter.broker.protocol.version";
+
+    private final Admin admin;
+    private final KafkaLook.Answers answers;
+
+    BrokerConfigReader(Admin admin, KafkaLook.Answers answers) {
+        this.admin = admin;
+        this.answers = answers;
+    }
+
+    Map<BrokerId, BrokerFile> read(Collection<BrokerId> brokers) {
+        List<ConfigResource> resources = brokers.stream()
+                .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.toString()))
+                .toList();
+        DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
+        Map<BrokerId, BrokerFile> files = new TreeMap<>();
+        answers.of(
+                        admin.describeConfigs(resources, options).all(),
+                        "describing the configuration of brokers " + brokers)
+                .forEach((broker, config) -> files.put(new BrokerId(Integer.parseInt(broker.name())), file(config)));
+        return files;
+    }
+
+    private static BrokerFile file(Config config) {
+        Map<String, String> settings = new HashMap<>();
+        Map<String, String> effective = new HashMap<>();
+        Map<String, String> clusterWide = new HashMap<>();
+        Set<String> secrets = new HashSet<>();
+        for (ConfigEntry entry : config.entries()) {
+            if (isTemporary(entry.name())) {
+                continue;
+            }
+            if (entry.isSensitive()) {
+                if (isSet(entry, ConfigSource.STATIC_BROKER_CONFIG)
+                        || isSet(entry, ConfigSource.DYNAMIC_BROKER_CONFIG)) {
+                    secrets.add(entry.name());
+                }
+                continue;
+            }
+            effective.put(entry.name(), Objects.requireNonNullElse(entry.value(), ""));
+            value(entry, ConfigSource.DYNAMIC_BROKER_CONFIG)
+                    .or(() -> value(entry, ConfigSource.STATIC_BROKER_CONFIG))
+                    .ifPresent(value -> settings.put(entry.name(), value.strip()));
+            value(entry, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)
+                    .ifPresent(value -> clusterWide.put(entry.name(), value));
+        }
+        return new BrokerFile(
+                settings, secrets, List.of(), new BrokerFile.Running(effective, clusterWide, release(config)));
+    }
+
+    /** Throttles and cordons belong to a reassignment, not to the broker. */
+    private static boolean isTemporary(String key) {
+        return key.contains(".throttled.") || key.equals("cordoned.log.dirs");
+    }
+
+    /** The default of the protocol version is the broker's own release, whichever version the operator has pinned. */
+    private static Optional<String> release(Config config) {
+        return Optional.ofNullable(config.get(PROTOCOL_VERSION))
+                .flatMap(entry -> value(entry, ConfigSource.DEFAULT_CONFIG))
+                .map(version -> version.replaceFirst("-.*", ""));
+    }
+
+    /** An entry's own source is that of its first synonym, which may be another key, so the synonyms decide where there are any. */
+    private static Optional<String> value(ConfigEntry entry, ConfigSource source) {
+        return entry.synonyms().isEmpty()
+                ? Optional.ofNullable(entry.value()).filter(value -> entry.source() == source)
+                : synonym(entry, source).map(ConfigSynonym::value);
+    }
+
+    private static boolean isSet(ConfigEntry entry, ConfigSource source) {
+        return entry.synonyms().isEmpty()
+                ? entry.source() == source
+                : synonym(entry, source).isPresent();
+    }
+
+    private static Optional<ConfigSynonym> synonym(ConfigEntry entry, ConfigSource source) {
+        return entry.synonyms().stream()
+                .filter(synonym -> synonym.source() == source && synonym.name().equals(entry.name()))
+                .findFirst();
+    }
+}

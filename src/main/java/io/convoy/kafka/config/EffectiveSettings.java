@@ -1,0 +1,170 @@
+package io.convoy.kafka.config;
+
+import io.convoy.kafka.model.BrokerFile;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A broker's settings in a form in which equal behaviour has equal text: synonyms are resolved and values are normalised. */
+final class EffectiveSettings {
+
+    private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+    private static final String DEFAULT_PRINCIPAL_BUILDER =
+            "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
+
+    /** Keys that set the same thing. The first one that has a value wins. */
+    private static final List<List<String>> SYNONYMS = List.of(
+            List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours"),
+            List.of("log.roll.ms", "log.roll.hours"),
+            List.of("log.roll.jitter.ms", "log.roll.jitter.hours"),
+            List.of(BrokerFile.INTER_BROKER_LISTENER, BrokerFile.INTER_BROKER_SECURITY));
+
+    private static final Set<String> UNORDERED_LISTS = Set.of("log.cleanup.policy", SettingKeys.SASL_MECHANISMS);
+
+    /**
+     * One value.
+     *
+     * @param normal what is compared
+     * @param shown what the operator reads
+     */
+    record Value(String normal, String shown) {
+
+        Optional<BigDecimal> number() {
+            return EffectiveSettings.number(normal);
+        }
+    }
+
+    private final Map<String, Value> values = new TreeMap<>();
+
+    /** Resolves every key of a broker, defaults included. */
+    EffectiveSettings(Map<String, String> raw) {
+        raw.forEach((key, value) -> values.put(key, value(key, value.strip())));
+        SYNONYMS.forEach(this::resolveSynonyms);
+        resolveTimestampLimits();
+        resolveListenerSecurity(new BrokerFile(raw, Set.of()).listeners());
+    }
+
+    /** Returns the base with the overrides applied. An override also replaces its synonyms, which might take precedence over it. */
+    static Map<String, String> overlay(Map<String, String> base, Map<String, String> overrides) {
+        Map<String, String> all = new TreeMap<>(base);
+        SYNONYMS.stream()
+                .filter(keys -> keys.stream().anyMatch(overrides::containsKey))
+                .forEach(keys -> keys.forEach(all::remove));
+        all.putAll(overrides);
+        return all;
+    }
+
+    /** Returns the key under which this one is compared. */
+    static String canonicalKey(String key) {
+        return SYNONYMS.stream()
+                .filter(keys -> keys.contains(key))
+                .map(keys -> keys.get(0))
+                .findFirst()
+                .orElse(key);
+    }
+
+    Set<String> keys() {
+        return values.keySet();
+    }
+
+    /** Returns a key's value; for a listener's key without an override, the broker-wide value. */
+    Optional<Value> find(String key) {
+        return Optional.ofNullable(values.get(key))
+                .or(() -> Optional.ofNullable(values.get(SettingKeys.withoutListener(key))));
+    }
+
+    boolean hasSameValue(String key, EffectiveSettings other) {
+        return find(key).map(Value::normal).equals(other.find(key).map(Value::normal));
+    }
+
+    private void resolveSynonyms(List<String> keys) {
+        Optional<Value> winner = keys.stream()
+                .flatMap(key ->
+                        find(key)
+                                .filter(value -> !value.normal().isEmpty())
+                                .map(value -> inMillis(key, value))
+                                .stream())
+                .findFirst();
+        keys.forEach(values::remove);
+        winner.ifPresent(value -> values.put(keys.get(0), value));
+    }
+
+    private static Value inMillis(String key, Value value) {
+        long factor = key.endsWith(".hours") ? 3_600_000 : key.endsWith(".minutes") ? 60_000 : 1;
+        return value.number()
+                .map(number -> number.signum() < 0 ? "-1" : plain(number.multiply(BigDecimal.valueOf(factor))))
+                .map(millis ->
+                        new Value(millis, factor == 1 ? millis : millis + " (" + key + "=" + value.shown() + ")"))
+                .orElse(value);
+    }
+
+    /** Kafka 3.6 split one limit into two; the old one applies where a new one has its default. */
+    private void resolveTimestampLimits() {
+        Value difference = values.remove(SettingKeys.TIMESTAMP_DIFFERENCE);
+        if (difference != null) {
+            for (String key : List.of(SettingKeys.TIMESTAMP_BEFORE, SettingKeys.TIMESTAMP_AFTER)) {
+                values.merge(key, difference, (own, old) -> own.normal().equals(UNLIMITED) ? old : own);
+            }
+        }
+    }
+
+    /** Mechanisms and client authentication count per listener, and only where its protocol uses them. */
+    private void resolveListenerSecurity(Map<String, String> listeners) {
+        Map<String, Value> resolved = new TreeMap<>();
+        listeners.forEach((name, protocol) -> {
+            String prefix = "listener.name." + name.toLowerCase(Locale.ROOT) + ".";
+            String mechanisms = prefix + SettingKeys.SASL_MECHANISMS;
+            String clientAuth = prefix + SettingKeys.CLIENT_AUTH;
+            if (protocol.startsWith("SASL_")) {
+                find(mechanisms).ifPresent(value -> resolved.put(mechanisms, value));
+            }
+            if (protocol.equals("SSL")) {
+                find(clientAuth).ifPresent(value -> resolved.put(clientAuth, value));
+            } else if (protocol.equals("SASL_SSL")) {
+                // The broker-wide key does not apply to SASL listeners (KIP-684).
+                resolved.put(clientAuth, values.getOrDefault(clientAuth, new Value("none", "none")));
+            }
+        });
+        values.keySet().removeIf(key -> Set.of(SettingKeys.SASL_MECHANISMS, SettingKeys.CLIENT_AUTH)
+                .contains(SettingKeys.withoutListener(key)));
+        values.putAll(resolved);
+    }
+
+    private static Value value(String key, String text) {
+        return new Value(normalise(SettingKeys.withoutListener(key), text), text.isEmpty() ? "none" : text);
+    }
+
+    private static String normalise(String key, String text) {
+        if (UNORDERED_LISTS.contains(key)) {
+            return Arrays.stream(text.split(",", -1))
+                    .map(String::strip)
+                    .sorted()
+                    .collect(Collectors.joining(","));
+        }
+        return switch (key) {
+            case SettingKeys.PROTOCOL_VERSION -> text.replaceFirst("^([1-9]\\d*\\.\\d+).*", "$1");
+            // Every version since 0.11 writes the same record format.
+            case SettingKeys.MESSAGE_FORMAT -> text.matches("0\\.([89]|10)\\b.*") ? text : "v2";
+            case SettingKeys.PRINCIPAL_BUILDER -> text.isEmpty() ? DEFAULT_PRINCIPAL_BUILDER : text;
+            case BrokerFile.INTER_BROKER_LISTENER, BrokerFile.INTER_BROKER_SECURITY -> text.toUpperCase(Locale.ROOT);
+            default ->
+                text.matches("(?i)true|false|none|required|requested")
+                        ? text.toLowerCase(Locale.ROOT)
+                        : number(text).map(EffectiveSettings::plain).orElseGet(() -> text.replaceAll("\\s*,\\s*", ","));
+        };
+    }
+
+    static Optional<BigDecimal> number(String text) {
+        return text.matches("-?\\d*\\.?\\d+([eE]-?\\d{1,3})?") ? Optional.of(new BigDecimal(text)) : Optional.empty();
+    }
+
+    private static String plain(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,71 @@
+package io.convoy.kafka.config;
+
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.Listener;
+import io.convoy.provision.NodeOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Selects the settings that new nodes take over from an old broker. A value that Kafka hides becomes a secret reference. */
+public final class InheritedSettings {
+
+    private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    private static final Set<String> ZOOKEEPER_AUTHORIZERS =
+            Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
+
+    private InheritedSettings() {}
+
+    /** For nodes that join the source's cluster, where its cluster-wide dynamic settings apply by themselves. */
+    public static Map<String, String> forSameCluster(BrokerFile source, VersionChange versions, boolean isOnZooKeeper) {
+        Map<String, String> settings = forVersion(source, source.common(), versions);
+        if (isOnZooKeeper && versions.isChange()) {
+            settings.putIfAbsent(SettingKeys.PROTOCOL_VERSION, versions.sourceProtocol());
+        }
+        return settings;
+    }
+
+    /** For the nodes of a new KRaft cluster. */
+    public static Map<String, String> forSecondCluster(BrokerFile source, VersionChange versions) {
+        Map<String, String> settings = forVersion(
+                source,
+                EffectiveSettings.overlay(source.common(), source.running().clusterWide()),
+                versions);
+        settings.keySet().removeIf(key -> SettingKeys.isZooKeeperOnly(key) || !BrokerFile.isCommon(key));
+        settings.computeIfPresent(
+                SettingKeys.AUTHORIZER,
+                (key, name) -> ZOOKEEPER_AUTHORIZERS.contains(name) ? STANDARD_AUTHORIZER : name);
+        return settings;
+    }
+
+    /** Reduces a managed service's broker to its settings about data. Its listeners and plugins work only at that service. */
+    public static BrokerFile dataSettingsOf(BrokerFile source, int port) {
+        Map<String, String> settings = new TreeMap<>(source.running().effective());
+        settings.entrySet()
+                .removeIf(setting -> !SettingKeys.isAboutData(setting.getKey())
+                        || setting.getValue().isEmpty());
+        settings.put(BrokerFile.LISTENERS, new Listener(BrokerFile.PLAINTEXT, NodeOrder.ADDRESS, port).toString());
+        return new BrokerFile(settings, Set.of());
+    }
+
+    private static Map<String, String> forVersion(
+            BrokerFile source, Map<String, String> common, VersionChange versions) {
+        Map<String, String> settings = new TreeMap<>(common);
+        source.commonSecrets().forEach(key -> settings.put(key, Provisioning.secretPlaceholder(key)));
+        if (!versions.isChange()) {
+            return settings;
+        }
+        // The default size changed in 2.5, and the default limit of timestamps in 4.0.
+        EffectiveSettings effective = new EffectiveSettings(source.running().effective());
+        List<String> pinned = versions.isTargetBefore(4, 0)
+                ? List.of("message.max.bytes")
+                : List.of("message.max.bytes", SettingKeys.TIMESTAMP_BEFORE, SettingKeys.TIMESTAMP_AFTER);
+        pinned.forEach(key -> effective.find(key).ifPresent(value -> settings.put(key, value.normal())));
+        if (!versions.isTargetBefore(4, 0)) {
+            settings.keySet().removeIf(key -> SettingKeys.isRemovedInKafka4(key) || SettingKeys.isZooKeeperOnly(key));
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,45 @@
+package io.convoy.kafka.config;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Provisioning;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The Kafka versions of the old and the new brokers. Only their major and minor numbers count. */
+public record VersionChange(String source, String target) {
+
+    private static final Pattern NUMBERS = Pattern.compile("(\\d{1,3})(?:\\.(\\d{1,3}))?.*");
+    private static final int MINORS_PER_MAJOR = 1000;
+
+    /** The source's version, and {@code target.version} where the inventory chooses one. */
+    public static VersionChange of(Cluster cluster) {
+        return new VersionChange(
+                cluster.version(), Provisioning.of(cluster).version().orElse(cluster.version()));
+    }
+
+    public boolean isChange() {
+        return rank(source) != rank(target);
+    }
+
+    public boolean isDowngrade() {
+        return rank(target) < rank(source);
+    }
+
+    public boolean isTargetBefore(int major, int minor) {
+        return rank(target) < major * MINORS_PER_MAJOR + minor;
+    }
+
+    /** Returns the source's version as a value of {@code inter.broker.protocol.version}. */
+    String sourceProtocol() {
+        return rank(source) / MINORS_PER_MAJOR + "." + rank(source) % MINORS_PER_MAJOR;
+    }
+
+    private static int rank(String version) {
+        Matcher numbers = NUMBERS.matcher(version);
+        return numbers.matches()
+                ? Integer.parseInt(numbers.group(1)) * MINORS_PER_MAJOR
+                        + Integer.parseInt(Objects.requireNonNullElse(numbers.group(2), "0"))
+                : 0;
+    }
+}
