@@ -169,7 +169,8 @@ final class Rooms {
             "hooks.delivery.HookReply",
             "lab.cassandraclients.LoadProgress",
             "lab.servers.CassandraKind",
-            "lab.servers.KafkaKind");
+            "lab.servers.KafkaKind",
+            "provision.NodePorts");
 
     /** Public although no other room uses them: tests do that join several rooms, or Quartz by its name. */
     static final Set<String> PUBLIC_FOR_TESTS = Set.of(

@@ -3,6 +3,8 @@ package io.convoy.nodestatus;
 import io.convoy.base.ClusterName;
 import io.convoy.hooks.permits.SchemaPermissions;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.store.MovedClusters;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -27,12 +29,19 @@ class ClusterStatuses {
     private final StatusStore store;
     private final SchemaPermissions permissions;
     private final NodeStatusConfig config;
+    private final MovedClusters moved;
     private final Clock clock;
 
-    ClusterStatuses(StatusStore store, SchemaPermissions permissions, NodeStatusConfig config, Clock clock) {
+    ClusterStatuses(
+            StatusStore store,
+            SchemaPermissions permissions,
+            NodeStatusConfig config,
+            MovedClusters moved,
+            Clock clock) {
         this.store = store;
         this.permissions = permissions;
         this.config = config;
+        this.moved = moved;
         this.clock = clock;
     }
 
@@ -96,7 +105,8 @@ class ClusterStatuses {
     @Transactional(TxType.REQUIRES_NEW)
     void seen(Cluster cluster, Instant asOf, List<ObservedNode> nodes) {
         StatusStore.Stored stored = store.of(cluster.name());
-        NodeList list = new NodeList(cluster, stored.observation().nodes(), asOf);
+        NodeList list = new NodeList(
+                cluster, formerDatacenters(cluster), stored.observation().nodes(), asOf);
         keep(cluster.name(), Observation.of(asOf, list.after(nodes)));
     }
 
@@ -104,8 +114,15 @@ class ClusterStatuses {
     @Transactional(TxType.REQUIRES_NEW)
     void unseen(Cluster cluster, Instant asOf, String why) {
         StatusStore.Stored stored = store.of(cluster.name());
-        NodeList list = new NodeList(cluster, stored.observation().nodes(), asOf);
+        NodeList list = new NodeList(
+                cluster, formerDatacenters(cluster), stored.observation().nodes(), asOf);
         keep(cluster.name(), Observation.failed(asOf, why, list.afterFailure(why)));
+    }
+
+    private List<Datacenter> formerDatacenters(Cluster cluster) {
+        return cluster.target().isPresent()
+                ? List.of()
+                : moved.asPlanned(List.of(cluster)).get(0).datacenters();
     }
 
     private void keep(ClusterName cluster, Observation observation) {

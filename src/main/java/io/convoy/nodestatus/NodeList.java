@@ -25,11 +25,18 @@ import java.util.stream.Stream;
 final class NodeList {
 
     private final Cluster cluster;
+    private final List<Datacenter> retired;
     private final Map<String, NodeStatus> before;
     private final Instant now;
 
-    /** @param before the nodes as they were last time */
-    NodeList(Cluster cluster, List<NodeStatus> before, Instant now) {
+    /**
+     * Starts from the last observation.
+     *
+     * @param retired the datacenters from before the cluster's last move, whose nodes stay listed as deleted
+     * @param before the nodes as they were last time
+     */
+    NodeList(Cluster cluster, List<Datacenter> retired, List<NodeStatus> before, Instant now) {
+        this.retired = retired;
         this.cluster = cluster;
         this.before = before.stream().collect(Collectors.toMap(NodeStatus::name, node -> node, (a, b) -> a));
         this.now = now;
@@ -76,10 +83,12 @@ final class NodeList {
                 .findFirst();
     }
 
-    /** Nodes that were members and are no more, for as long as the inventory has their datacenter. */
+    /** Nodes that were members and are no more, for as long as the inventory has, or remembers, their datacenter. */
     private List<NodeStatus> gone(List<NodeStatus> present) {
         Set<String> names = present.stream().map(NodeStatus::name).collect(Collectors.toSet());
-        Set<String> datacenters = datacenters().map(Datacenter::name).collect(Collectors.toSet());
+        Set<String> datacenters = Stream.concat(datacenters(), retired.stream())
+                .map(Datacenter::name)
+                .collect(Collectors.toSet());
         return before.values().stream()
                 .filter(node -> node.member() || node.lifecycle() == Lifecycle.DELETED)
                 .filter(node -> !names.contains(node.name()) && datacenters.contains(node.datacenter()))

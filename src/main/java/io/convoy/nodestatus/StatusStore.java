@@ -51,6 +51,14 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
                 .collect(Collectors.toMap(row -> new ClusterName((String) row[0]), row -> (Long) row[1]));
     }
 
+    /** Unlike {@link #of}, this writes nothing. */
+    Observation findObservation(ClusterName cluster) {
+        return find("cluster", cluster.value())
+                .firstResultOptional()
+                .map(row -> stored(row).observation())
+                .orElse(Observation.NONE);
+    }
+
     private Stored inserted(ClusterName cluster) {
         getEntityManager()
                 .createNativeQuery(INSERT)

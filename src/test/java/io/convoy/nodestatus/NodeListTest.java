@@ -20,7 +20,7 @@ class NodeListTest {
     void nodesOfTheTargetArePlannedUntilTheClusterTellsOfThem() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeList(cluster, before, LATER)
+        List<NodeStatus> after = new NodeList(cluster, List.of(), before, LATER)
                 .after(List.of(
                         seen("10.0.0.1"),
                         seen("10.0.0.2"),
@@ -42,7 +42,7 @@ class NodeListTest {
     void aMemberThatIsNoLongerToldOfHasBeenDeletedAndDoesNotCount() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeList(cluster, before, LATER).after(ring("10.0.0.1", "10.0.0.2"));
+        List<NodeStatus> after = new NodeList(cluster, List.of(), before, LATER).after(ring("10.0.0.1", "10.0.0.2"));
 
         assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(Lifecycle.DELETED);
         assertThat(of(after, "orders-dc_old-3").member()).isFalse();
@@ -61,7 +61,7 @@ class NodeListTest {
     void whenTheClusterDoesNotAnswerItsNodesAreUnreachableAndThePlannedOnesStayPlanned() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeList(cluster, before, LATER).afterFailure("connection refused");
+        List<NodeStatus> after = new NodeList(cluster, List.of(), before, LATER).afterFailure("connection refused");
 
         assertThat(of(after, "orders-dc_old-1").lifecycle()).isEqualTo(Lifecycle.UNREACHABLE);
         assertThat(of(after, "orders-dc_new-1").lifecycle()).isEqualTo(Lifecycle.PLANNED);
@@ -69,7 +69,7 @@ class NodeListTest {
     }
 
     private List<NodeStatus> first(List<ObservedNode> ring) {
-        return new NodeList(cluster, List.of(), FIRST).after(ring);
+        return new NodeList(cluster, List.of(), List.of(), FIRST).after(ring);
     }
 
     private static NodeStatus of(List<NodeStatus> nodes, String name) {

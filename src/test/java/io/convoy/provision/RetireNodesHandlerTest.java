@@ -41,6 +41,8 @@ class RetireNodesHandlerTest {
     private final Set<String> members = new HashSet<>();
     private final List<Difference> differences = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
+    private boolean byHand;
+    private Optional<String> confirmation = Optional.empty();
 
     @Test
     void aNodeThatItsClusterStillHasIsNeverDiscardedHoweverOftenSomebodyRetries() {
@@ -123,6 +125,21 @@ class RetireNodesHandlerTest {
         assertThat(advance()).as("once more").isInstanceOf(Outcome.Done.class);
     }
 
+    @Test
+    void aDeletionByHandNeedsBothAStoppedNodeAndAConfirmation() {
+        byHand = true;
+        confirmation = Optional.of("wiped (ann)");
+        assertThat(advance()).as("confirmed, but still running").isInstanceOf(Outcome.NeedsOperator.class);
+
+        there.clear();
+        confirmation = Optional.empty();
+        assertThat(advance()).as("stopped, but not confirmed").isInstanceOf(Outcome.NeedsOperator.class);
+
+        confirmation = Optional.of("wiped (ann)");
+        assertThat(advance()).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+                .anyMatch(line -> line.contains("wiped (ann)")));
+    }
+
     private Outcome advance() {
         return advance(new Members());
     }
@@ -140,7 +157,7 @@ class RetireNodesHandlerTest {
                                 1,
                                 now,
                                 now,
-                                Optional.empty()));
+                                confirmation));
     }
 
     private static Cluster cluster() {
@@ -178,7 +195,8 @@ class RetireNodesHandlerTest {
 
         @Override
         public ProvisionState look(NodeOrder order) {
-            return there.contains(order.node()) ? new ProvisionState.Present("") : new ProvisionState.Absent();
+            ProvisionState notRunning = byHand ? new ProvisionState.Stopped("") : new ProvisionState.Absent();
+            return there.contains(order.node()) ? new ProvisionState.Present("") : notRunning;
         }
 
         @Override
@@ -193,6 +211,9 @@ class RetireNodesHandlerTest {
 
         @Override
         public ProvisionState retire(NodeOrder order) {
+            if (byHand) {
+                return new ProvisionState.ActionRequired("Delete " + order.node(), true);
+            }
             there.remove(order.node());
             return look(order);
         }

@@ -39,11 +39,11 @@ public final class OrdersCommand implements Callable<Integer> {
             Column.at("address", "/address"),
             Column.at("software", "/software"),
             Column.at("version", "/version"),
-            Column.at("provider", "/placement/provider"),
-            Column.at("region", "/placement/region"),
+            Column.at("provider", "/placement/provider").onlyWide(),
+            Column.at("region", "/placement/region").onlyWide(),
             Column.at("rack", "/placement/rack"),
-            Column.at("machine type", "/placement/nodeSize"),
-            Column.by("ports", OrdersCommand::listPorts),
+            Column.at("machine type", "/placement/nodeSize").onlyWide(),
+            Column.by("ports", OrdersCommand::listPorts).onlyWide(),
             Column.at("step", "/step").onlyWide());
 
     @Parameters(paramLabel = "CLUSTER")

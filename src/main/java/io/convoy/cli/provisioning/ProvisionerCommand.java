@@ -2,7 +2,6 @@ package io.convoy.cli.provisioning;
 
 import io.convoy.base.DurationWords;
 import io.convoy.cli.client.Patience;
-import io.convoy.provision.adapters.ConfiguredPrograms;
 import io.convoy.provision.adapters.ProtocolCheck;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import java.io.PrintWriter;
@@ -77,7 +76,9 @@ public final class ProvisionerCommand {
             }
             PrintWriter out = spec.commandLine().getOut();
             ProtocolCheck check = new ProtocolCheck(
-                    new ConfiguredPrograms(ConfigUtils.configBuilder().build(), System.getenv()).named(name),
+                    ConfigUtils.configBuilder().build(),
+                    System.getenv(),
+                    name,
                     orderFile == null ? ProtocolCheck.sampleOrder() : ProtocolCheck.readOrder(orderFile),
                     line -> {
                         out.println(line);

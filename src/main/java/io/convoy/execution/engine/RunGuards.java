@@ -8,6 +8,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.run.StartPermission;
 import io.convoy.execution.run.UpcomingStep;
 import io.convoy.execution.store.WatchStore;
+import io.convoy.plan.model.ChangePlan;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Optional;
 public class RunGuards {
 
     private final Instance<StartPermission> permissions;
+    private final Instance<SuccessListener> successListeners;
     private final HoldFence fence;
     private final AuditLog audit;
     private final ExecutionSettings settings;
@@ -29,11 +31,13 @@ public class RunGuards {
 
     RunGuards(
             Instance<StartPermission> permissions,
+            Instance<SuccessListener> successListeners,
             HoldFence fence,
             AuditLog audit,
             ExecutionSettings settings,
             WatchStore watch) {
         this.permissions = permissions;
+        this.successListeners = successListeners;
         this.fence = fence;
         this.audit = audit;
         this.settings = settings;
@@ -53,6 +57,10 @@ public class RunGuards {
                 .map(permission -> permission.longest(expected))
                 .max(Comparator.naturalOrder())
                 .orElse(expected);
+    }
+
+    void announceSuccess(Run run, ChangePlan plan) {
+        successListeners.forEach(listener -> listener.onSuccess(run, plan));
     }
 
     RetryPolicy retryPolicy() {

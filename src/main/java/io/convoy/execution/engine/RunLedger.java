@@ -120,6 +120,9 @@ public class RunLedger {
         store.write(work.run(), settlement.state(), now);
         remember(work, outcome);
         store.save(work.run().id(), settlement.attempt());
+        if (settlement.state() instanceof RunState.Succeeded) {
+            guards.announceSuccess(work.run(), work.plan());
+        }
         settlement
                 .noteworthy()
                 .ifPresent(act -> guards.audit(

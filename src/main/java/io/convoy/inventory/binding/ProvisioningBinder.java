@@ -1,13 +1,11 @@
 package io.convoy.inventory.binding;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.inventory.file.Item;
 import io.convoy.inventory.file.Item.Mapping;
 import io.convoy.inventory.file.Item.Scalar;
 import io.convoy.inventory.file.Item.Sequence;
+import io.convoy.inventory.file.ItemJson;
+import io.convoy.inventory.file.Place;
 import io.convoy.inventory.file.Problems;
 import io.convoy.inventory.model.Kind;
 import io.convoy.inventory.model.Provisioning;
@@ -54,7 +52,11 @@ final class ProvisioningBinder {
                 flatten(key + ".", nested, kind, settings);
                 return;
             }
-            problems.attempt(entry.key(), () -> checkKey(key, kind, settings))
+            // The pointer of a malformed key would repeat it, and it may be a whole line such as "password=…".
+            Place keyPlace = KEY.matcher(key).matches()
+                    ? entry.key()
+                    : mapping.place().child(entry.key().line(), entry.key().column(), "?");
+            problems.attempt(keyPlace, () -> checkKey(key, kind, settings))
                     .flatMap(
                             valid -> problems.attempt(entry.value().place(), () -> readValue(key, entry.value(), kind)))
                     .ifPresent(value -> settings.put(key, value));
@@ -107,26 +109,11 @@ final class ProvisioningBinder {
     /** A properties file separates a list by commas; {@code cassandra.yaml} takes a list in JSON's notation. */
     private static String collectionText(String key, Item item, Optional<Kind> kind) {
         if (!kind.equals(Optional.of(Kind.KAFKA))) {
-            return toJson(item).toString();
+            return ItemJson.of(item);
         }
         if (item instanceof Sequence list && list.items().stream().allMatch(Scalar.class::isInstance)) {
             return list.items().stream().map(each -> ((Scalar) each).text()).collect(Collectors.joining(","));
         }
         throw new IllegalArgumentException("The value of " + Quoted.of(key) + " must be a text or a list of texts");
-    }
-
-    private static JsonNode toJson(Item item) {
-        JsonNodeFactory json = JsonNodeFactory.instance;
-        if (item instanceof Sequence sequence) {
-            ArrayNode array = json.arrayNode();
-            sequence.items().forEach(each -> array.add(toJson(each)));
-            return array;
-        }
-        if (item instanceof Mapping mapping) {
-            ObjectNode object = json.objectNode();
-            mapping.entries().forEach((key, entry) -> object.set(key, toJson(entry.value())));
-            return object;
-        }
-        return item instanceof Scalar scalar ? json.textNode(scalar.text()) : json.nullNode();
     }
 }

@@ -11,8 +11,8 @@ public record CassandraCluster(
 
     public CassandraCluster {
         datacenters = List.copyOf(datacenters);
-        Consistency.check(profile.name(), datacenters, target);
-        Consistency.checkNoControllers(datacenters, target);
+        Target.Consistency.check(profile.name(), datacenters, target);
+        Target.Consistency.checkNoControllers(datacenters, target);
     }
 
     @Override

@@ -18,7 +18,7 @@ public record KafkaCluster(
 
     public KafkaCluster {
         datacenters = List.copyOf(datacenters);
-        Consistency.check(profile.name(), datacenters, target);
+        Target.Consistency.check(profile.name(), datacenters, target);
     }
 
     @Override

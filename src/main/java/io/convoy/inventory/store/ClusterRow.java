@@ -6,6 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster as it is stored. */
 @Entity
@@ -27,6 +28,16 @@ class ClusterRow {
 
     @Column(nullable = false)
     String digest;
+
+    /** The document from before the cluster's last move; null if it has not moved, or has a new target. */
+    @Column(name = "moved_from")
+    @Nullable
+    String movedFrom;
+
+    /** The strategy of that move. */
+    @Column(name = "moved_by")
+    @Nullable
+    String movedBy;
 
     @Version
     long version;

@@ -16,6 +16,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.FleetUpdate.Draft;
 import io.convoy.inventory.store.InventoryImport.ChangedCluster;
+import io.convoy.inventory.store.MovedClusters.Reconciled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Brings a file into the stored fleet: all of it in one transaction, or none. What the file does not name stays, unless its
@@ -36,6 +38,7 @@ public class InventoryImports {
     private final InventoryReader reader;
     private final FleetStore rows;
     private final ClusterHistory history;
+    private final MovedClusters moved;
     private final AuditLog audit;
     private final Instance<ClusterUse> uses;
 
@@ -43,11 +46,13 @@ public class InventoryImports {
             InventoryConfig config,
             FleetStore rows,
             ClusterHistory history,
+            MovedClusters moved,
             AuditLog audit,
             @Any Instance<ClusterUse> uses) {
         this.reader = new InventoryReader(new ByteSize(config.maxFileSize().asLongValue()));
         this.rows = rows;
         this.history = history;
+        this.moved = moved;
         this.audit = audit;
         this.uses = uses;
     }
@@ -78,12 +83,14 @@ public class InventoryImports {
         // Before the lock: reading may take as long as a file is large.
         Reading reading = reading(sources, fleet);
         rows.lock();
-        FleetUpdate update = update(reading);
-        InventoryImport result = result(update, reading.report(), removal, false);
+        Reconciled reconciled = reconcile(reading);
+        FleetUpdate update = FleetUpdate.between(rows.stored(), reconciled.fleet());
+        InventoryImport result = result(update, report(reading, reconciled), removal, false);
         removal.check(result.removed().size(), update.before());
         if (!result.changesNothing()) {
             rows.remove(result.removed());
             rows.write(update);
+            moved.forgetMovesOfRetargeted(update);
             result.changed().forEach(changed -> history.note(changed, actor));
             audit.record(actor, "inventory.imported", "fleet:" + result.fleet(), details(result, sources));
         }
@@ -101,12 +108,27 @@ public class InventoryImports {
     }
 
     private InventoryImport result(Reading reading, Removal removal, boolean dryRun) {
-        return result(update(reading), reading.report(), removal, dryRun);
+        Reconciled reconciled = reconcile(reading);
+        return result(
+                FleetUpdate.between(rows.stored(), reconciled.fleet()), report(reading, reconciled), removal, dryRun);
     }
 
-    private FleetUpdate update(Reading reading) {
-        return FleetUpdate.between(
-                rows.stored(), reading.origin() == Origin.INVENTORY ? reading.fleet() : kept(reading));
+    private Reconciled reconcile(Reading reading) {
+        return moved.reconcile(reading.origin() == Origin.INVENTORY ? reading.fleet() : kept(reading));
+    }
+
+    private static SourceReport report(Reading reading, Reconciled reconciled) {
+        SourceReport read = reading.report();
+        Stream<String> stale = reconciled.restated().stream()
+                .map(name -> "the old datacenters of cluster '" + name
+                        + "': it has moved, and the stored inventory describes its new" + " side. GET /api/v1/clusters/"
+                        + name + " returns that entry");
+        return new SourceReport(
+                read.recognisedAs(),
+                read.understood(),
+                read.guessed(),
+                Stream.concat(read.left().stream(), stale).toList(),
+                read.questions());
     }
 
     private Fleet kept(Reading reading) {

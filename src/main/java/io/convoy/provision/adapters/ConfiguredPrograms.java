@@ -21,7 +21,7 @@ import org.eclipse.microprofile.config.Config;
  * <p>It asks for each key by name instead of going through {@link ProvisionSettings#provisioners}: a mapping cannot tell from {@code
  * CONVOY_PROVISION_PROVISIONERS_GCP_EU_COMMAND} that the name is {@code gcp-eu}, and {@code convoy provisioner check} has no mappings.
  */
-public final class ConfiguredPrograms {
+final class ConfiguredPrograms {
 
     /** The name of the program in {@code convoy.provision.command}. */
     static final String UNNAMED = "command";
@@ -36,7 +36,7 @@ public final class ConfiguredPrograms {
     private final Config config;
     private final Map<String, String> serverEnvironment;
 
-    public ConfiguredPrograms(Config config, Map<String, String> serverEnvironment) {
+    ConfiguredPrograms(Config config, Map<String, String> serverEnvironment) {
         this.config = config;
         this.serverEnvironment = serverEnvironment;
     }
@@ -46,7 +46,7 @@ public final class ConfiguredPrograms {
      *
      * @throws IllegalStateException if none is configured; the message names the missing setting
      */
-    public ProvisionerProgram named(String name) {
+    ProvisionerProgram named(String name) {
         String key = PREFIX + "provisioners." + name + ".";
         Duration defaultTimeout = duration(PREFIX + "command-timeout").orElse(DEFAULT_TIMEOUT);
         return list(key + "command")

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.eclipse.microprofile.config.Config;
 
 /** Tests a provisioning program against the protocol, and reports each rule on a line. It stops at the first broken rule. */
 public final class ProtocolCheck {
@@ -31,8 +32,10 @@ public final class ProtocolCheck {
     private final OrderDocument order;
     private final Consumer<String> report;
 
-    public ProtocolCheck(ProvisionerProgram program, OrderDocument order, Consumer<String> report) {
-        this.program = program;
+    /** Prepares a check of the program that has this name in the configuration. */
+    public ProtocolCheck(
+            Config config, Map<String, String> environment, String name, OrderDocument order, Consumer<String> report) {
+        this.program = new ConfiguredPrograms(config, environment).named(name);
         this.order = order;
         this.report = report;
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param command the program with its fixed arguments
  * @param timeout for one call
  */
-public record ProvisionerProgram(List<String> command, ProgramEnvironment environment, Duration timeout)
+record ProvisionerProgram(List<String> command, ProgramEnvironment environment, Duration timeout)
         implements Provisioner {
 
     static final ObjectMapper JSON =

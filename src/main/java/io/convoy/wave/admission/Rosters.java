@@ -3,6 +3,7 @@ package io.convoy.wave.admission;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.inventory.store.MovedClusters;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.model.Member;
 import io.convoy.program.model.Program;
@@ -18,6 +19,7 @@ public class Rosters {
 
     private final ProgramStore store;
     private final InventoryStore inventory;
+    private final MovedClusters moved;
     private volatile Kept kept = new Kept(-1, -1, Roster.of(Program.EMPTY, List.of()));
 
     private record Kept(long program, long inventory, Roster roster) {
@@ -26,9 +28,10 @@ public class Rosters {
         }
     }
 
-    Rosters(ProgramStore store, InventoryStore inventory) {
+    Rosters(ProgramStore store, InventoryStore inventory, MovedClusters moved) {
         this.store = store;
         this.inventory = inventory;
+        this.moved = moved;
     }
 
     /** Joins the caller's transaction. */
@@ -53,17 +56,17 @@ public class Rosters {
 
     /** The roster that a program would have. */
     public Roster of(Program program) {
-        return Roster.of(program, subjects(inventory.all(), program.paceOrUsual()));
+        return Roster.of(program, subjects(moved.asPlanned(inventory.all()), program.paceOrUsual()));
     }
 
     /** Every cluster of the inventory, at the pace of the stored program. */
     public List<Subject> fleet() {
-        return subjects(inventory.all(), present().program().paceOrUsual());
+        return subjects(moved.asPlanned(inventory.all()), present().program().paceOrUsual());
     }
 
     /** A program of one cluster as its only member. */
     Member alone(Program program, ClusterName cluster) {
-        List<Cluster> known = inventory.find(cluster).stream().toList();
+        List<Cluster> known = moved.asPlanned(inventory.find(cluster).stream().toList());
         return Roster.of(program, subjects(known, program.paceOrUsual()))
                 .members()
                 .get(0);

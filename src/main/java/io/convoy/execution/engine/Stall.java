@@ -1,12 +1,13 @@
-package io.convoy.execution.run;
+package io.convoy.execution.engine;
 
+import io.convoy.execution.run.Attempt;
 import io.convoy.plan.model.PlannedStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Tells work that goes slowly from work that does not go: only of steps whose progress is measured. Pure. */
-public final class Stall {
+final class Stall {
 
     /** Shorter pauses are nothing unusual: a compaction, a restart, a throttle. */
     private static final Duration SHORTEST = Duration.ofMinutes(5);
@@ -17,7 +18,7 @@ public final class Stall {
     private Stall() {}
 
     /** For how long the attempt has stood still, where that is longer than such a step should. */
-    public static Optional<Duration> of(PlannedStep planned, Attempt attempt, Instant now) {
+    static Optional<Duration> of(PlannedStep planned, Attempt attempt, Instant now) {
         boolean measured = attempt.progress()
                 .filter(progress -> progress.fraction().isPresent())
                 .isPresent();

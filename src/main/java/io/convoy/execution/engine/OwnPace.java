@@ -1,18 +1,19 @@
-package io.convoy.execution.run;
+package io.convoy.execution.engine;
 
 import io.convoy.base.DurationWords;
+import io.convoy.execution.run.Attempt;
 import io.convoy.plan.model.PlannedStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /** How long work that takes longer than planned still needs, by what has been seen of it. Pure. */
-public final class OwnPace {
+final class OwnPace {
 
     private OwnPace() {}
 
     /** Empty where nobody can say, because its progress is not measured or because it stands still. */
-    public static Optional<Duration> left(PlannedStep planned, Attempt attempt, Instant now) {
+    static Optional<Duration> left(PlannedStep planned, Attempt attempt, Instant now) {
         double done = attempt.progress().stream()
                 .flatMapToDouble(progress -> progress.fraction().stream())
                 .findFirst()
@@ -24,7 +25,7 @@ public final class OwnPace {
         return Optional.of(Duration.ofSeconds(Math.round(taken * (1 - done) / done)));
     }
 
-    public static String words(Duration left) {
+    static String words(Duration left) {
         return "it takes longer than planned, about " + DurationWords.of(left) + " more at its own pace";
     }
 }

@@ -1,0 +1,32 @@
+package io.convoy.inventory.file;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** Writes a part of a file as one line of JSON. Every single value becomes a string, so that it keeps its spelling. */
+public final class ItemJson {
+
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    private ItemJson() {}
+
+    public static String of(Item item) {
+        return toTree(item).toString();
+    }
+
+    private static JsonNode toTree(Item item) {
+        if (item instanceof Item.Sequence sequence) {
+            ArrayNode array = JSON.arrayNode();
+            sequence.items().forEach(each -> array.add(toTree(each)));
+            return array;
+        }
+        if (item instanceof Item.Mapping mapping) {
+            ObjectNode object = JSON.objectNode();
+            mapping.entries().forEach((key, entry) -> object.set(key, toTree(entry.value())));
+            return object;
+        }
+        return item instanceof Item.Scalar scalar ? JSON.textNode(scalar.text()) : JSON.nullNode();
+    }
+}

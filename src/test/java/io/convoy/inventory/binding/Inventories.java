@@ -1,0 +1,31 @@
+package io.convoy.inventory.binding;
+
+import io.convoy.base.ByteSize;
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.model.Cluster;
+import java.nio.charset.StandardCharsets;
+
+/** Reads a cluster that a test writes as the keys of one entry of an inventory. */
+public final class Inventories {
+
+    private static final String HEAD = """
+            apiVersion: convoy/v1
+            kind: Inventory
+            fleet: acme
+            defaults: {provider: aws, region: us-east-1}
+            clusters:
+              - name: events
+            """;
+
+    private Inventories() {}
+
+    /** The first of the keys stands on line 7. */
+    public static Cluster readCluster(String keys) {
+        byte[] file = (HEAD + keys.indent(4)).getBytes(StandardCharsets.UTF_8);
+        return new InventoryReader(new ByteSize(1 << 20))
+                .reading(Sources.of(file, ImportFormat.YAML), "acme")
+                .fleet()
+                .clusters()
+                .get(0);
+    }
+}

@@ -1,0 +1,64 @@
+package io.convoy.provision;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Fact;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.PlannedNode;
+import io.convoy.plan.model.SamplePlans;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.Undo;
+import io.convoy.plan.review.Planner;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Plans nothing but the start of the new nodes and the deletion of the old ones. A node is any process that listens on {@link #PORT}. */
+@Singleton
+public final class NodeSwapPlanner implements Planner {
+
+    public static final int PORT = 18_583;
+
+    /** No engine guards the deletion of these. */
+    private static final String SOFTWARE = "mirror-maker";
+
+    @Override
+    public String strategy() {
+        return "test-swap-nodes";
+    }
+
+    @Override
+    public ChangePlan plan(String fleet, Cluster cluster) {
+        Datacenter old = cluster.datacenters().get(0);
+        Datacenter fresh = cluster.target().orElseThrow().datacenters().get(0).datacenter();
+        Map<String, String> settings = new TreeMap<>(Provisioning.of(cluster).settings());
+        settings.put("listeners", "http://" + NodeOrder.ADDRESS + ":" + PORT);
+        Step start = new ProvisionNodes(fresh.name(), SOFTWARE, cluster.version(), nodes(cluster, fresh), settings);
+        Step delete = new RetireNodes(
+                old.name(), SOFTWARE, cluster.version(), nodes(cluster, old), Optional.of(Map.of("http", PORT)));
+        return new ChangePlan(
+                fleet,
+                cluster.name(),
+                strategy(),
+                "Swaps nodes.",
+                List.of(),
+                List.of(),
+                List.of(
+                        SamplePlans.step("010-start", start, Undo.none("Test.")),
+                        SamplePlans.step("020-delete", delete, Undo.none("Test."))));
+    }
+
+    @Override
+    public List<Fact> facts(Cluster cluster) {
+        return List.of();
+    }
+
+    private static List<PlannedNode> nodes(Cluster cluster, Datacenter datacenter) {
+        return datacenter.nodes(cluster.name()).stream().map(PlannedNode::of).toList();
+    }
+}
