@@ -18,9 +18,9 @@ findings:
     message: "It is on SimpleStrategy, which ignores datacenters."
     remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins; every row stays on the nodes where it is."
   - severity: NOTE
-    subject: seeds
-    message: "The new nodes start with seeds in dc_old, which will be removed."
-    remedy: "When the run has ended, add nodes of dc_new to the seeds of every node. This takes effect at the next restart."
+    subject: settings
+    message: "The new nodes inherit the old ones' settings, except for addresses, paths and the sizes that Cassandra derives from heap, cores and disks (memtables, caches, compactors)."
+    remedy: "If the old nodes have tuned values there, choose the new ones in target.settings."
   - severity: NOTE
     subject: roles
     message: The superuser 'convoy_admin' remains after the run.
@@ -250,12 +250,35 @@ steps:
           rack: r3
           address: 127.1.2.3
       settings:
+        authenticator: PasswordAuthenticator
+        authorizer: CassandraAuthorizer
         auto_bootstrap: "false"
+        cdc_enabled: "false"
+        client_encryption_options.enabled: "false"
         cluster_name: orders
+        commitlog_segment_size: 4MiB
+        commitlog_sync: periodic
+        commitlog_sync_period: 10000ms
         endpoint_snitch: GossipingPropertyFileSnitch
+        materialized_views_enabled: "false"
+        max_mutation_size: 2048KiB
+        native_transport_max_frame_size: 16MiB
+        native_transport_port: "9042"
         num_tokens: "4"
-        partitioner: Murmur3Partitioner
-        seeds: "127.1.1.1,127.1.1.2,127.1.1.3"
+        partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+        paxos_variant: v1
+        seeds: "127.1.1.1,127.1.1.2,127.1.1.3,127.1.2.1,127.1.2.2,127.1.2.3"
+        server_encryption_options.internode_encryption: none
+        storage_port: "7000"
+        user_defined_functions_enabled: "false"
+        write_request_timeout: 10000ms
+      nodeSettings:
+        orders-11:
+          initial_token: "-9223156337450162219,-4611470319022774315,215699404613589,4611901717832001493"
+        orders-12:
+          initial_token: "-7685927664641032918,-3074241646213645014,1537444372213742890,6149130390641130794"
+        orders-13:
+          initial_token: "-6148698991831903617,-1537012973404515713,3074673045022872191,7686359063450260095"
     undo:
       step:
         step: retire-nodes
@@ -272,8 +295,10 @@ steps:
           - name: orders-13
             rack: r3
             address: 127.1.2.3
+        ports:
+          cql: 9042
       why: "The data must be deleted too: a later attempt would skip the ranges that a node has listed as copied, and deleted rows could come back."
-    why: "The new nodes need the same version, cluster name and partitioner as the old ones, or they cannot join or stream. auto_bootstrap is off, because the data is copied later, range by range, from replicas that Convoy chooses. Everything else in their cassandra.yaml (authenticator, encryption, disks) is up to whoever provisions them."
+    why: "The new nodes get the old ones' settings, except for those of one machine, and target.settings on top. auto_bootstrap is off, because the data is copied later, range by range, from replicas that Convoy chooses. Each node has its own initial_token, so the ring is balanced in any order of starts."
     expected: PT6M
     limit: PT24M
   - id: 090-join-dc_new
@@ -294,7 +319,36 @@ steps:
     why: Replication may change only when every node of the new datacenter owns its ranges and agrees on the schema. A node that joins later would own ranges that count as copied but are not.
     expected: PT1M30S
     limit: PT15M
-  - id: 100-preflight-dc_new
+  - id: 100-verify-login-dc_new
+    phase: provision
+    title: Check that the nodes of dc_new ask for a login
+    apply:
+      step: verify-settings
+      datacenter: dc_new
+      source: dc_old
+      planned:
+        endpoint_snitch: GossipingPropertyFileSnitch
+        num_tokens: "4"
+      chosen: {}
+      beforeRoles: true
+    undo:
+      why: This step changes nothing.
+    why: "A node without authentication lets any client read all tables through it, and it must not receive the password hashes in system_auth. Secured nodes admit no login yet; their other settings are compared when they have the roles."
+    expected: PT10S
+    limit: PT15M
+  - id: 110-check-ownership-dc_new
+    phase: provision
+    title: Check that the nodes of dc_new own balanced shares
+    apply:
+      step: check-ownership
+      datacenter: dc_new
+      replicas: 3
+    undo:
+      why: This step changes nothing.
+    why: "A node's tokens cannot be changed once it has data. With few random tokens, the fullest node stores a multiple of the average."
+    expected: PT10S
+    limit: PT15M
+  - id: 120-preflight-dc_new
     phase: provision
     title: Check the new nodes before anything is written to them
     apply:
@@ -303,10 +357,10 @@ steps:
       target: dc_new
     undo:
       why: This step changes nothing.
-    why: Disk space and leftovers of an earlier rebuild are visible only now. A node that lists ranges as copied skips them and still reports success.
+    why: "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges as copied skips them and still reports success."
     expected: PT10S
     limit: PT15M
-  - id: 110-replicate-system_auth
+  - id: 130-replicate-system_auth
     phase: replication
     title: Replicate system_auth to dc_new as well
     apply:
@@ -330,7 +384,7 @@ steps:
     why: "This comes first, so that users and Convoy can log in to the new nodes."
     expected: PT5S
     limit: PT15M
-  - id: 120-repair-system_auth
+  - id: 140-repair-system_auth
     phase: replication
     title: Repair system_auth over both datacenters
     apply:
@@ -344,7 +398,24 @@ steps:
     why: Until then the new nodes know no roles and refuse every login.
     expected: PT1M
     limit: PT15M
-  - id: 130-replicate-system_distributed
+  - id: 150-verify-settings-dc_new
+    phase: replication
+    title: Compare the settings of dc_new with dc_old
+    apply:
+      step: verify-settings
+      datacenter: dc_new
+      source: dc_old
+      planned:
+        endpoint_snitch: GossipingPropertyFileSnitch
+        num_tokens: "4"
+      chosen: {}
+      beforeRoles: false
+    undo:
+      why: This step changes nothing.
+    why: "An order is only a request. A node with another authorizer, encryption, size limit or feature switch would open access, refuse requests or lose writes, so it must not get data."
+    expected: PT10S
+    limit: PT15M
+  - id: 160-replicate-system_distributed
     phase: replication
     title: Replicate system_distributed to dc_new as well
     apply:
@@ -367,7 +438,7 @@ steps:
     why: "Cassandra itself writes here. Without replicas in dc_new, repairs and traces fail once the old datacenter is gone."
     expected: PT5S
     limit: PT15M
-  - id: 140-replicate-system_traces
+  - id: 170-replicate-system_traces
     phase: replication
     title: Replicate system_traces to dc_new as well
     apply:
@@ -390,7 +461,7 @@ steps:
     why: "Cassandra itself writes here. Without replicas in dc_new, repairs and traces fail once the old datacenter is gone."
     expected: PT5S
     limit: PT15M
-  - id: 150-replicate-archive
+  - id: 180-replicate-archive
     phase: replication
     title: Replicate archive to dc_new as well
     apply:
@@ -413,7 +484,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 160-replicate-customers
+  - id: 190-replicate-customers
     phase: replication
     title: Replicate customers to dc_new as well
     apply:
@@ -436,7 +507,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 170-replicate-orders
+  - id: 200-replicate-orders
     phase: replication
     title: Replicate orders to dc_new as well
     apply:
@@ -459,7 +530,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 180-replicate-scratch
+  - id: 210-replicate-scratch
     phase: replication
     title: Replicate scratch to dc_new as well
     apply:
@@ -482,7 +553,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 190-replicate-witness
+  - id: 220-replicate-witness
     phase: replication
     title: Replicate witness to dc_new as well
     apply:
@@ -505,7 +576,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 200-freeze-schema
+  - id: 230-freeze-schema
     phase: freeze
     title: Block DROP and TRUNCATE of tables
     apply:
@@ -517,10 +588,10 @@ steps:
       step:
         step: release-schema
       why: Jobs that wait for a permit can continue.
-    why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. CREATE TABLE stays allowed."
+    why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed."
     expected: PT1M
     limit: PT6H
-  - id: 210-rebuild-dc_new
+  - id: 240-rebuild-dc_new
     phase: rebuild
     title: Copy every range to dc_new
     apply:
@@ -544,7 +615,7 @@ steps:
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
-  - id: 220-release-schema
+  - id: 250-release-schema
     phase: release
     title: Allow DROP and TRUNCATE again
     apply:
@@ -554,7 +625,7 @@ steps:
     why: Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both datacenters.
     expected: PT1M
     limit: PT15M
-  - id: 230-verify-dc_new
+  - id: 260-verify-dc_new
     phase: verification
     title: Compare dc_new with dc_old
     apply:
@@ -577,7 +648,7 @@ steps:
     why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
     expected: PT30S
     limit: PT15M
-  - id: 240-check-consistency
+  - id: 270-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
     apply:
@@ -589,7 +660,7 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 250-cutover
+  - id: 280-cutover
     phase: cutover
     title: Move all clients from dc_old to dc_new
     apply:
@@ -603,7 +674,7 @@ steps:
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
-  - id: 260-prove-no-clients-dc_old
+  - id: 290-prove-no-clients-dc_old
     phase: cutover
     title: Check that no client is left on dc_old
     apply:
@@ -615,7 +686,7 @@ steps:
     why: "A forgotten client keeps working until the old nodes stop, and then fails. Two checks without any connection or request on the old nodes show that no client is left."
     expected: PT20S
     limit: PT24H
-  - id: 270-deliver-hints-dc_old
+  - id: 300-deliver-hints-dc_old
     phase: cutover
     title: Wait until dc_old has delivered its hints
     apply:
@@ -626,7 +697,7 @@ steps:
     why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
     expected: PT40S
     limit: PT24H
-  - id: 280-verify-again-dc_new
+  - id: 310-verify-again-dc_new
     phase: cutover
     title: Compare dc_new with dc_old again
     apply:
@@ -646,7 +717,7 @@ steps:
     why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. What no node can have missed since the first comparison is not compared again. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
-  - id: 290-point-of-no-return
+  - id: 320-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -657,7 +728,7 @@ steps:
     why: Up to here a rollback costs only time. The next step makes the data of dc_old stale.
     expected: PT15M
     limit: PT168H
-  - id: 300-shrink-system_auth
+  - id: 330-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -673,7 +744,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 310-withdraw-system_distributed
+  - id: 340-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -688,7 +759,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 320-withdraw-system_traces
+  - id: 350-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -703,7 +774,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 330-withdraw-archive
+  - id: 360-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -718,7 +789,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 340-withdraw-customers
+  - id: 370-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -733,7 +804,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 350-withdraw-orders
+  - id: 380-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -748,7 +819,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 360-withdraw-scratch
+  - id: 390-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -763,7 +834,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 370-withdraw-witness
+  - id: 400-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -778,7 +849,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 380-decommission-127.1.1.1
+  - id: 410-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -791,7 +862,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 390-decommission-127.1.1.2
+  - id: 420-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -804,7 +875,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 400-decommission-127.1.1.3
+  - id: 430-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -817,7 +888,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 410-withdraw-system_auth
+  - id: 440-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -832,7 +903,7 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 420-retire-dc_old
+  - id: 450-retire-dc_old
     phase: retirement
     title: Stop and delete the 3 nodes of dc_old
     apply:
@@ -850,12 +921,14 @@ steps:
         - name: orders-3
           rack: r3
           address: 127.1.1.3
+      ports:
+        cql: 9042
     undo:
       why: This step comes after the point of no return.
     why: "A decommissioned node's process keeps running and must be stopped. If it were ever started again with its data, it would come back with outdated rows."
     expected: PT2M
     limit: PT15M
-  - id: 430-forget-rebuild-dc_new
+  - id: 460-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -865,6 +938,16 @@ steps:
       why: The list is not needed once the rebuild is done.
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
+    limit: PT15M
+  - id: 470-check-seeds
+    phase: aftercare
+    title: Check the seeds and auto_bootstrap of all nodes
+    apply:
+      step: check-seeds
+    undo:
+      why: This step only has the nodes read their seeds again.
+    why: "If no seed is left in the ring, no node starts after a stop of all nodes. A node that is added later from a template with auto_bootstrap: false joins empty and serves reads."
+    expected: PT10S
     limit: PT15M
 overview:
   before:

@@ -489,7 +489,34 @@ steps:
     why: Replication may change only when every node of the new datacenter owns its ranges and agrees on the schema. A node that joins later would own ranges that count as copied but are not.
     expected: PT1M30S
     limit: PT15M
-  - id: 190-preflight-dc_new
+  - id: 190-verify-login-dc_new
+    phase: provision
+    title: Check that the nodes of dc_new ask for a login
+    apply:
+      step: verify-settings
+      datacenter: dc_new
+      source: dc_old
+      planned: {}
+      chosen: {}
+      beforeRoles: true
+    undo:
+      why: This step changes nothing.
+    why: "A node without authentication lets any client read all tables through it, and it must not receive the password hashes in system_auth. Secured nodes admit no login yet; their other settings are compared when they have the roles."
+    expected: PT10S
+    limit: PT15M
+  - id: 200-check-ownership-dc_new
+    phase: provision
+    title: Check that the nodes of dc_new own balanced shares
+    apply:
+      step: check-ownership
+      datacenter: dc_new
+      replicas: 3
+    undo:
+      why: This step changes nothing.
+    why: "A node's tokens cannot be changed once it has data. With few random tokens, the fullest node stores a multiple of the average."
+    expected: PT10S
+    limit: PT15M
+  - id: 210-preflight-dc_new
     phase: provision
     title: Check the new nodes before anything is written to them
     apply:
@@ -498,10 +525,10 @@ steps:
       target: dc_new
     undo:
       why: This step changes nothing.
-    why: Disk space and leftovers of an earlier rebuild are visible only now. A node that lists ranges as copied skips them and still reports success.
+    why: "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges as copied skips them and still reports success."
     expected: PT10S
     limit: PT15M
-  - id: 200-replicate-system_auth
+  - id: 220-replicate-system_auth
     phase: replication
     title: Replicate system_auth to dc_new as well
     apply:
@@ -517,7 +544,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 210-repair-system_auth
+  - id: 230-repair-system_auth
     phase: replication
     title: Repair system_auth over both datacenters
     apply:
@@ -531,7 +558,22 @@ steps:
     why: Until then the new nodes know no roles and refuse every login.
     expected: PT1M
     limit: PT15M
-  - id: 220-replicate-system_distributed
+  - id: 240-verify-settings-dc_new
+    phase: replication
+    title: Compare the settings of dc_new with dc_old
+    apply:
+      step: verify-settings
+      datacenter: dc_new
+      source: dc_old
+      planned: {}
+      chosen: {}
+      beforeRoles: false
+    undo:
+      why: This step changes nothing.
+    why: "An order is only a request. A node with another authorizer, encryption, size limit or feature switch would open access, refuse requests or lose writes, so it must not get data."
+    expected: PT10S
+    limit: PT15M
+  - id: 250-replicate-system_distributed
     phase: replication
     title: Replicate system_distributed to dc_new as well
     apply:
@@ -547,7 +589,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 230-replicate-system_traces
+  - id: 260-replicate-system_traces
     phase: replication
     title: Replicate system_traces to dc_new as well
     apply:
@@ -563,7 +605,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 240-replicate-archive
+  - id: 270-replicate-archive
     phase: replication
     title: Replicate archive to dc_new as well
     apply:
@@ -586,7 +628,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 250-replicate-customers
+  - id: 280-replicate-customers
     phase: replication
     title: Replicate customers to dc_new as well
     apply:
@@ -609,7 +651,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 260-replicate-orders
+  - id: 290-replicate-orders
     phase: replication
     title: Replicate orders to dc_new as well
     apply:
@@ -632,7 +674,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 270-replicate-scratch
+  - id: 300-replicate-scratch
     phase: replication
     title: Replicate scratch to dc_new as well
     apply:
@@ -655,7 +697,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 280-replicate-witness
+  - id: 310-replicate-witness
     phase: replication
     title: Replicate witness to dc_new as well
     apply:
@@ -678,7 +720,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 290-freeze-schema
+  - id: 320-freeze-schema
     phase: freeze
     title: Block DROP and TRUNCATE of tables
     apply:
@@ -690,10 +732,10 @@ steps:
       step:
         step: release-schema
       why: Jobs that wait for a permit can continue.
-    why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. CREATE TABLE stays allowed."
+    why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed."
     expected: PT1M
     limit: PT6H
-  - id: 300-rebuild-dc_new
+  - id: 330-rebuild-dc_new
     phase: rebuild
     title: Copy every range to dc_new
     apply:
@@ -717,7 +759,7 @@ steps:
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
-  - id: 310-release-schema
+  - id: 340-release-schema
     phase: release
     title: Allow DROP and TRUNCATE again
     apply:
@@ -727,7 +769,7 @@ steps:
     why: Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both datacenters.
     expected: PT1M
     limit: PT15M
-  - id: 320-verify-dc_new
+  - id: 350-verify-dc_new
     phase: verification
     title: Compare dc_new with dc_old
     apply:
@@ -750,7 +792,7 @@ steps:
     why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
     expected: PT30S
     limit: PT15M
-  - id: 330-check-consistency
+  - id: 360-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
     apply:
@@ -762,7 +804,7 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 340-cutover
+  - id: 370-cutover
     phase: cutover
     title: Move all clients from dc_old to dc_new
     apply:
@@ -776,7 +818,7 @@ steps:
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
-  - id: 350-prove-no-clients-dc_old
+  - id: 380-prove-no-clients-dc_old
     phase: cutover
     title: Check that no client is left on dc_old
     apply:
@@ -788,7 +830,7 @@ steps:
     why: "A forgotten client keeps working until the old nodes stop, and then fails. Two checks without any connection or request on the old nodes show that no client is left."
     expected: PT20S
     limit: PT24H
-  - id: 360-deliver-hints-dc_old
+  - id: 390-deliver-hints-dc_old
     phase: cutover
     title: Wait until dc_old has delivered its hints
     apply:
@@ -799,7 +841,7 @@ steps:
     why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
     expected: PT40S
     limit: PT24H
-  - id: 370-verify-again-dc_new
+  - id: 400-verify-again-dc_new
     phase: cutover
     title: Compare dc_new with dc_old again
     apply:
@@ -819,7 +861,7 @@ steps:
     why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. What no node can have missed since the first comparison is not compared again. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
-  - id: 380-point-of-no-return
+  - id: 410-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -830,7 +872,7 @@ steps:
     why: Up to here a rollback costs only time. The next step makes the data of dc_old stale.
     expected: PT15M
     limit: PT168H
-  - id: 390-detach-orders
+  - id: 420-detach-orders
     phase: retirement
     title: Remove the old datacenters from orders
     apply:
@@ -841,7 +883,7 @@ steps:
     why: "As long as externalDatacenters names dc_old, the new operator gives it back its replicas of system_auth after every change."
     expected: PT10S
     limit: PT15M
-  - id: 400-shrink-system_auth
+  - id: 430-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -857,7 +899,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 410-withdraw-system_distributed
+  - id: 440-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -872,7 +914,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 420-withdraw-system_traces
+  - id: 450-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -887,7 +929,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 430-withdraw-archive
+  - id: 460-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -902,7 +944,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 440-withdraw-customers
+  - id: 470-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -917,7 +959,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 450-withdraw-orders
+  - id: 480-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -932,7 +974,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 460-withdraw-scratch
+  - id: 490-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -947,7 +989,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 470-withdraw-witness
+  - id: 500-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -962,7 +1004,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 480-decommission-127.1.1.1
+  - id: 510-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -975,7 +1017,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 490-decommission-127.1.1.2
+  - id: 520-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -988,7 +1030,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 500-decommission-127.1.1.3
+  - id: 530-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1001,7 +1043,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 510-withdraw-system_auth
+  - id: 540-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1016,7 +1058,7 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 520-retire-orders
+  - id: 550-retire-orders
     phase: retirement
     title: Mark the old K8ssandraCluster orders for deletion
     apply:
@@ -1039,7 +1081,7 @@ steps:
     why: "Its operators are still paused, so the deletion waits for them. When they run again, it is the first thing that they see; otherwise they would start the nodes anew, with outdated rows."
     expected: PT10S
     limit: PT15M
-  - id: 530-resume-operators
+  - id: 560-resume-operators
     phase: retirement
     title: Let the operators of the old side run again
     apply:
@@ -1054,7 +1096,7 @@ steps:
     why: "Only they can remove what they have made: a deletion waits for their finalizers."
     expected: PT30S
     limit: PT15M
-  - id: 540-clear-orders
+  - id: 570-clear-orders
     phase: retirement
     title: Wait until nothing is left of orders
     apply:
@@ -1067,7 +1109,7 @@ steps:
     why: "The volumes were protected at the beginning. Their data is outdated now, and costs money."
     expected: PT3M
     limit: PT168H
-  - id: 550-forget-rebuild-dc_new
+  - id: 580-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1078,7 +1120,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 560-await-reaper
+  - id: 590-await-reaper
     phase: aftercare
     title: Wait until Reaper runs on the new side
     apply:

@@ -62,9 +62,10 @@ final class Rooms {
             cassandra.model
             cassandra.access          model
             cassandra.link            model access
-            cassandra.ring            model link
-            cassandra.preflight       model ring
-            cassandra.planning        model link ring preflight
+            cassandra.settings
+            cassandra.ring            model link settings
+            cassandra.preflight       model ring settings
+            cassandra.planning        model link ring preflight settings
             cassandra.streams         model
             cassandra.leases          model link ring
             cassandra.reaper          model link ring leases
@@ -72,7 +73,7 @@ final class Rooms {
             cassandra.rows            model link
             cassandra.marks           model link
             cassandra.verify          model link ring rows marks
-            cassandra.nodes           model link ring
+            cassandra.nodes           model link ring settings
             cassandra.watch           model link ring preflight planning
             kafka.model
             kafka.managed             model

@@ -9,6 +9,7 @@ import io.convoy.cassandra.model.Patience;
 import io.convoy.inventory.discovery.CredentialsRoute;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,11 @@ public final class CassandraConnections implements AutoCloseable {
         return open(cluster, logins::ofStranger);
     }
 
+    /** Whether a node asks new connections to log in; throws {@link UnreachableException} if it fails before that. */
+    public boolean requiresLogin(Cluster cluster, Endpoint node) {
+        return sessions.requiresLogin(routed(ways(cluster).cql(node)));
+    }
+
     public Logins logins() {
         return logins;
     }
@@ -74,13 +80,17 @@ public final class CassandraConnections implements AutoCloseable {
         return threads;
     }
 
-    private ClusterConnections open(Cluster cluster, Function<Cluster, List<Login>> tried) {
-        NodeWays ways = new NodeWays(
+    private NodeWays ways(Cluster cluster) {
+        return new NodeWays(
                 cluster,
                 contexts,
                 commands,
                 address -> logins.platforms().forwarding(cluster, address),
                 patience.connect());
+    }
+
+    private ClusterConnections open(Cluster cluster, Function<Cluster, List<Login>> tried) {
+        NodeWays ways = ways(cluster);
         return new ClusterConnections(
                 cluster,
                 endpoint -> sessions.open(routed(ways.cql(endpoint)), tried.apply(cluster)),

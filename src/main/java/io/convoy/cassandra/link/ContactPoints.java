@@ -4,6 +4,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Target.TargetDatacenter;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class ContactPoints {
 
     /** The door of a node, by the address that it has among its peers. */
     Endpoint of(String address) {
-        return members.getOrDefault(address, new Endpoint(address, NATIVE_PORT));
+        return members.getOrDefault(address, presumedEndpoint(address));
     }
 
     void answered(Endpoint endpoint) {
@@ -51,9 +52,26 @@ public final class ContactPoints {
         datacenters()
                 .flatMap(datacenter -> datacenter.nodes(cluster.name()).stream())
                 .flatMap(node -> node.address().stream())
-                .map(address -> new Endpoint(address, NATIVE_PORT))
+                .map(this::presumedEndpoint)
                 .forEach(doors::add);
         return doors;
+    }
+
+    /** Until the ring tells its port, a node is taken to use the one ordered for it, or else that of the contact points. */
+    private Endpoint presumedEndpoint(String address) {
+        boolean isNew = cluster.target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .flatMap(planned -> planned.datacenter().nodes(cluster.name()).stream())
+                .anyMatch(node -> node.address().equals(Optional.of(address)));
+        int port = Optional.ofNullable(Provisioning.of(cluster).settings().get("native_transport_port"))
+                .filter(chosen -> isNew && chosen.matches("[1-9]\\d{0,4}"))
+                .map(Integer::valueOf)
+                .filter(chosen -> chosen <= 0xFFFF)
+                .or(() -> cluster.access()
+                        .flatMap(access -> access.contactPoints().stream().findFirst())
+                        .map(Endpoint::port))
+                .orElse(NATIVE_PORT);
+        return new Endpoint(address, port);
     }
 
     private Stream<Datacenter> datacenters() {

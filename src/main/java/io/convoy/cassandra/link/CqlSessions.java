@@ -28,6 +28,7 @@ import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,9 +57,13 @@ final class CqlSessions implements AutoCloseable {
         for (Login login : logins) {
             try {
                 return new CqlNode(
-                        endpoint, login, session(sockets, login), patience, other -> open(sockets, List.of(other)));
+                        endpoint,
+                        login,
+                        session(sockets, Optional.of(login)),
+                        patience,
+                        other -> open(sockets, List.of(other)));
             } catch (AllNodesFailedException e) {
-                refused = failed(sockets, login, firstError(e));
+                refused = failed(sockets, Optional.of(login), firstError(e));
                 if (!(firstError(e) instanceof AuthenticationException)) {
                     throw refused;
                 }
@@ -68,22 +73,35 @@ final class CqlSessions implements AutoCloseable {
         throw refused;
     }
 
-    private static UnreachableException failed(NodeSockets sockets, Login login, Throwable thrown) {
-        return new UnreachableException(sockets.listener() + " as " + login + ": "
-                + FailedLayer.explain(thrown, sockets).orElseGet(() -> UnreachableException.reason(thrown)));
+    /** Whether the node asks a new connection to log in. No credentials are sent. */
+    boolean requiresLogin(NodeSockets sockets) {
+        try {
+            var unused = session(sockets, Optional.empty()).closeAsync();
+            return false;
+        } catch (AllNodesFailedException e) {
+            if (firstError(e) instanceof AuthenticationException) {
+                return true;
+            }
+            throw failed(sockets, Optional.empty(), firstError(e));
+        }
     }
 
-    private CqlSession session(NodeSockets sockets, Login login) {
+    private static UnreachableException failed(NodeSockets sockets, Optional<Login> login, Throwable thrown) {
+        return new UnreachableException(
+                sockets.listener() + login.map(user -> " as " + user).orElse("") + ": "
+                        + FailedLayer.explain(thrown, sockets).orElseGet(() -> UnreachableException.reason(thrown)));
+    }
+
+    private CqlSession session(NodeSockets sockets, Optional<Login> login) {
         Endpoint endpoint = sockets.listener().endpoint();
-        var opening = new PinnedSessionBuilder(netty)
+        CqlSessionBuilder builder = new PinnedSessionBuilder(netty)
                 .withSslEngineFactory(encryption(sockets))
                 .addContactPoint(new InetSocketAddress(endpoint.host(), endpoint.port()))
                 .withApplicationName(APPLICATION_NAME)
-                .withAuthCredentials(login.user(), login.password())
                 .withNodeDistanceEvaluator((node, datacenter) -> distance(node, endpoint))
-                .withConfigLoader(configuration())
-                .buildAsync()
-                .toCompletableFuture();
+                .withConfigLoader(configuration());
+        login.ifPresent(user -> builder.withAuthCredentials(user.user(), user.password()));
+        var opening = builder.buildAsync().toCompletableFuture();
         try {
             return opening.get(patience.connect().plus(patience.answer()).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

@@ -79,6 +79,11 @@ public final class Logins {
                 .map(credentials::login);
     }
 
+    /** Whether the server can read the password of Convoy's own superuser. */
+    public boolean hasOwnPassword() {
+        return own().isPresent();
+    }
+
     private Optional<Login> own() {
         return credentials.find(ownRole.password()).map(password -> new Login(ownRole.name(), password));
     }

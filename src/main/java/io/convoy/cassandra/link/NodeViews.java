@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -48,10 +49,12 @@ public final class NodeViews {
                 .anyMatch(row -> "verify".equalsIgnoreCase(row.getString("kind")));
     }
 
-    /** Whether it sends files as they are, without reading what is in them. */
-    public boolean sendsWholeFiles() {
-        return node.rows("SELECT value FROM system_views.settings WHERE name = 'stream_entire_sstables'").stream()
-                .anyMatch(row -> "true".equals(row.getString("value")));
+    /** The rows of {@code system_views.settings}. They may contain passwords: 4.1 redacts nothing. */
+    public Map<String, Optional<String>> settings() {
+        return node.rows("SELECT name, value FROM system_views.settings").stream()
+                .collect(Collectors.toMap(
+                        row -> String.valueOf(row.getString("name")),
+                        row -> Optional.ofNullable(row.getString("value"))));
     }
 
     /** Client connections but Convoy's own. */

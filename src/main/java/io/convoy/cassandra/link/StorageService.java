@@ -23,7 +23,7 @@ import javax.management.ObjectName;
 public final class StorageService {
 
     private static final ObjectName STORAGE_SERVICE = bean("org.apache.cassandra.db:type=StorageService");
-    private static final ObjectName SNITCH = bean("org.apache.cassandra.db:type=EndpointSnitchInfo");
+    private static final ObjectName GOSSIPER = bean("org.apache.cassandra.net:type=Gossiper");
     private static final ObjectName RUNTIME = bean("java.lang:type=Runtime");
     private static final String STRING = String.class.getName();
 
@@ -94,8 +94,19 @@ public final class StorageService {
         return List.of((String[]) attribute("AllDataFileLocations"));
     }
 
-    public String snitch() {
-        return (String) node.ask(beans -> beans.getAttribute(SNITCH, "SnitchName"));
+    /**
+     * Has the node read its seeds from its file again, as {@code nodetool reloadseeds} does.
+     *
+     * @return their addresses without the node's own; empty if the node cannot read its file
+     */
+    public Optional<List<String>> reloadSeeds() {
+        return node.ask(beans ->
+                        Optional.ofNullable(beans.invoke(GOSSIPER, "reloadSeeds", new Object[0], new String[0])))
+                // Each is printed as "name/10.0.0.1:7000" or "/[::1]:7000".
+                .map(seeds -> texts(seeds).stream()
+                        .map(seed -> seed.replaceAll("^.*/|:\\d+$|[\\[\\]]", ""))
+                        .sorted()
+                        .toList());
     }
 
     /** Every range of the keyspace with its replicas, in an order that depends on the ring alone. */

@@ -11,6 +11,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
         Ring ring = Ring.of(link);
         Map<String, Integer> racks = ring.in(step.datacenter()).stream()
                 .collect(Collectors.groupingBy(Peer::rack, TreeMap::new, Collectors.summingInt(peer -> 1)));
-        Optional<String> wrong = wrongRack(step, racks);
+        Optional<String> wrong = wrongDatacenter(step, context.cluster(), ring).or(() -> wrongRack(step, racks));
         if (wrong.isPresent()) {
             return new Outcome.Blocked(wrong.get(), LOOK_LATER);
         }
@@ -81,6 +82,24 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
         double fraction =
                 parts.stream().mapToDouble(part -> part.fraction().orElse(0)).sum() / Math.max(1, wanted);
         return new Outcome.Waiting(Progress.of(detail, fraction, parts), LOOK_AGAIN);
+    }
+
+    /** A node with another snitch or rackdc file joins elsewhere, and the step would wait for it in vain. */
+    static Optional<String> wrongDatacenter(JoinDatacenter step, Cluster cluster, Ring ring) {
+        return cluster.target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .filter(planned -> planned.datacenter().name().equals(step.datacenter()))
+                .flatMap(planned -> planned.datacenter().nodes(cluster.name()).stream())
+                .flatMap(node -> node.address().flatMap(ring::find).stream())
+                // Gossip lists a node as "unknown" until its datacenter has arrived.
+                .filter(peer -> !peer.datacenter().equals(step.datacenter())
+                        && !peer.datacenter().equals("unknown"))
+                .findFirst()
+                .map(peer -> "Node " + peer.address() + " has joined datacenter " + peer.datacenter() + ", expected "
+                        + step.datacenter()
+                        + ": its endpoint_snitch or cassandra-rackdc.properties differs from its order."
+                        + " If keyspaces have replicas there, it now answers reads without having data. Decommission it,"
+                        + " delete its data and let it join again as ordered");
     }
 
     private static Optional<String> wrongRack(JoinDatacenter step, Map<String, Integer> racks) {

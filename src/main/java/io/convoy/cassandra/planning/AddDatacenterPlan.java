@@ -117,8 +117,10 @@ public final class AddDatacenterPlan {
         for (DatacenterMigration planned : all.moves()) {
             DatacenterMigration move = planned.in(ring);
             drafts.addAll(nodes.open(move));
-            for (DatacenterMigration batch : move.batches()) {
-                drafts.addAll(new ReplicationPhase(batch, policy).steps());
+            List<DatacenterMigration> batches = move.batches();
+            for (int i = 0; i < batches.size(); i++) {
+                DatacenterMigration batch = batches.get(i);
+                drafts.addAll(new ReplicationPhase(batch, policy).steps(i == 0));
                 drafts.addAll(new RebuildPhase(batch, policy).steps(nodes));
             }
             ring = RingAhead.filled(move);
@@ -128,6 +130,10 @@ public final class AddDatacenterPlan {
         drafts.addAll(nodes.aftercare());
         if (SafetyPhase.hasReaper(all.first())) {
             drafts.add(resumeRepairs(all.first()));
+        }
+        // A Kubernetes operator maintains the seeds of its pods itself.
+        if (!all.first().isOperated()) {
+            drafts.add(SettingsSteps.checkSeeds());
         }
         return StepDraft.numbered(drafts);
     }

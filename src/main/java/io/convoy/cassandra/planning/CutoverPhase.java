@@ -5,7 +5,9 @@ import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
+import io.convoy.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.plan.model.StepDraft;
@@ -37,9 +39,28 @@ final class CutoverPhase {
 
     List<StepDraft> steps() {
         List<StepDraft> steps = new ArrayList<>(List.of(levels()));
+        if (move.hasDatacenterLimits()) {
+            steps.add(extendRoles());
+        }
         steps.addAll(new ClientMove(move).steps());
         steps.addAll(List.of(hints(), verifyAgain()));
         return steps;
+    }
+
+    private StepDraft extendRoles() {
+        String target = move.targetName();
+        return StepDraft.of(
+                        PHASE,
+                        "extend-roles-" + target,
+                        "Give the roles that are limited to " + move.source() + " access to " + target,
+                        new ExtendRoles(move.source(), target),
+                        pace.schemaChange())
+                .because("The nodes of " + target
+                        + " refuse a role whose ACCESS TO DATACENTERS does not name them. This comes"
+                        + " only now, so that these roles cannot read from a datacenter that is still empty.")
+                .undoneBy(
+                        new RestrictRoles(move.source(), target),
+                        "The roles lose their access to " + target + " again.");
     }
 
     private StepDraft levels() {

@@ -42,6 +42,13 @@ public final class PlanFacts {
             if (move.hasTransactions()) {
                 facts.add(new Fact("clients.transactions", "lightweight transactions", Weight.BINDING));
             }
+            if (!move.sourceSettings().requiresLogin()) {
+                facts.add(new Fact("cluster.authentication", "none", Weight.BINDING));
+                return;
+            }
+            if (move.hasDatacenterLimits()) {
+                facts.add(new Fact("cluster.network_authorizer", "CassandraNetworkAuthorizer", Weight.BINDING));
+            }
             String superuser = policy.superuser();
             facts.add(new Fact(
                     "superuser." + superuser,

@@ -29,7 +29,9 @@ final class ProvisionPhase {
     /** @param start how whoever runs the nodes starts them */
     List<StepDraft> steps(List<StepDraft> start) {
         List<StepDraft> steps = new ArrayList<>(start);
-        steps.addAll(List.of(move.isOperated() ? stays(join()) : leaves(join()), preflight()));
+        steps.add(move.isOperated() ? stays(join()) : leaves(join()));
+        steps.addAll(SettingsSteps.afterJoin(move));
+        steps.add(preflight());
         return steps;
     }
 
@@ -66,8 +68,9 @@ final class ProvisionPhase {
                         "Check the new nodes before anything is written to them",
                         new Preflight(move.source(), move.targetName()),
                         SafetyPhase.LOOK)
-                .because("Disk space and leftovers of an earlier rebuild are visible only now. A node that lists ranges"
-                        + " as copied skips them and still reports success.")
+                .because(
+                        "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges"
+                                + " as copied skips them and still reports success.")
                 .notUndone("This step changes nothing.");
     }
 }

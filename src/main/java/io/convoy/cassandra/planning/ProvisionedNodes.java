@@ -2,14 +2,17 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
+import io.convoy.cassandra.preflight.TargetSettings;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.inventory.model.Counted;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.plan.model.StepDraft;
+import io.convoy.provision.NodePorts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Nodes that the provisioner starts and stops. */
@@ -60,32 +63,44 @@ final class ProvisionedNodes implements NodeSteps {
 
     private StepDraft provision(DatacenterMigration move) {
         String target = move.targetName();
-        String version = TargetSettings.version(move);
+        TargetSettings settings = new TargetSettings(move);
+        String version = settings.version();
         Duration expected = pace.nodeStart().multipliedBy(move.targetNodes().size());
         return StepDraft.of(
                         ProvisionPhase.PHASE,
                         "provision-" + target,
                         "Start " + Counted.of(move.targetNodes().size(), "node") + " of " + target,
-                        new ProvisionNodes(target, SOFTWARE, version, move.targetNodes(), TargetSettings.of(move)),
+                        new ProvisionNodes(
+                                target,
+                                SOFTWARE,
+                                version,
+                                move.targetNodes(),
+                                settings.ordered(),
+                                Optional.of(settings.nodeSettings())),
                         expected)
-                .because("The new nodes need the same version, cluster name and partitioner as the old ones, or they"
-                        + " cannot join or stream. auto_bootstrap is off, because the data is copied later,"
-                        + " range by range, from replicas that Convoy chooses. Everything else in their"
-                        + " cassandra.yaml (authenticator, encryption, disks) is up to whoever provisions"
-                        + " them.")
+                .because(
+                        "The new nodes get the old ones' settings, except for those of one machine, and target.settings on top."
+                                + " auto_bootstrap is off, because the data is copied later, range by range, from replicas that Convoy"
+                                + " chooses. Each node has its own initial_token, so the ring is balanced in any order of starts.")
                 .undoneBy(
-                        new RetireNodes(target, SOFTWARE, version, move.targetNodes()),
+                        new RetireNodes(target, SOFTWARE, version, move.targetNodes(), ports(settings.port())),
                         "The data must be deleted too: a later attempt would skip the ranges that a node has listed as"
                                 + " copied, and deleted rows could come back.");
     }
 
+    private static Optional<Map<String, Integer>> ports(Optional<Integer> cql) {
+        return cql.map(port -> Map.of(NodePorts.CQL, port));
+    }
+
     private StepDraft discard(DatacenterMigration move) {
         List<PlannedNode> nodes = move.sourceNodes();
+        TargetSettings settings = new TargetSettings(move);
         return StepDraft.of(
                         RetirementPhase.PHASE,
                         "retire-" + move.source(),
                         "Stop and delete the " + Counted.of(nodes.size(), "node") + " of " + move.source(),
-                        new RetireNodes(move.source(), SOFTWARE, TargetSettings.version(move), nodes),
+                        new RetireNodes(
+                                move.source(), SOFTWARE, settings.sourceVersion(), nodes, ports(settings.sourcePort())),
                         pace.nodeStart())
                 .because("A decommissioned node's process keeps running and must be stopped. If it were ever started"
                         + " again with its data, it would come back with outdated rows.")

@@ -63,10 +63,11 @@ final class RebuildPhase {
                         "Block DROP and TRUNCATE of tables",
                         new FreezeSchema(move.allDatacenters()),
                         FREEZE)
-                .because("A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the"
-                        + " truncated rows back. Convoy waits for open permits, then every node of every"
-                        + " datacenter refuses both, because each coordinator decides on its own. CREATE TABLE"
-                        + " stays allowed.")
+                .because(
+                        "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the"
+                                + " truncated rows back. Convoy waits for open permits, then every node of every"
+                                + " datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes"
+                                + " also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed.")
                 .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue.")
                 .within(LONGEST_PERMIT);
     }

@@ -26,17 +26,22 @@ final class ReplicationPhase {
         this.pace = policy.pace();
     }
 
-    List<StepDraft> steps() {
+    /** The first batch of a move finds the new datacenter without user keyspaces, and checks its settings. */
+    List<StepDraft> steps(boolean isFirstBatch) {
+        List<KeyspaceMove> pending = move.keyspaces().stream()
+                .filter(keyspace -> !keyspace.isSpread())
+                .toList();
         List<StepDraft> steps = new ArrayList<>();
-        for (KeyspaceMove keyspace : move.keyspaces()) {
-            if (keyspace.isSpread()) {
-                continue;
-            }
-            steps.add(replicate(keyspace));
-            if (keyspace.isSystemAuth()) {
-                steps.add(repair(keyspace));
-            }
+        pending.stream()
+                .filter(KeyspaceMove::isSystemAuth)
+                .forEach(auth -> steps.addAll(List.of(replicate(auth), repair(auth))));
+        if (isFirstBatch) {
+            steps.addAll(SettingsSteps.afterRoles(move, PHASE));
         }
+        pending.stream()
+                .filter(keyspace -> !keyspace.isSystemAuth())
+                .map(this::replicate)
+                .forEach(steps::add);
         return steps;
     }
 

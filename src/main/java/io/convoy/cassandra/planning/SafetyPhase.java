@@ -43,7 +43,9 @@ final class SafetyPhase {
         }
         steps.add(preflight());
         steps.addAll(prepare);
-        steps.add(superuser());
+        if (move.sourceSettings().requiresLogin()) {
+            steps.add(superuser());
+        }
         if (move.observed().filter(Topology::wholeFiles).isPresent()) {
             move.together().stream().map(this::checkFiles).forEach(steps::add);
         }

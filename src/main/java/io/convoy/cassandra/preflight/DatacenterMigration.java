@@ -7,6 +7,7 @@ import io.convoy.cassandra.model.AddressOrder;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.ring.Topology;
+import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Target;
@@ -114,6 +115,17 @@ public record DatacenterMigration(
         return members()
                 .filter(member -> member.datacenter().equals(datacenter))
                 .toList();
+    }
+
+    /** The settings that most nodes of the source have. */
+    public EffectiveSettings sourceSettings() {
+        return observed.map(topology -> topology.configuration().commonSettings(members(source)))
+                .orElse(EffectiveSettings.UNKNOWN);
+    }
+
+    /** Whether the source enforces {@code ACCESS TO DATACENTERS}. */
+    public boolean hasDatacenterLimits() {
+        return sourceSettings().has("network_authorizer", "CassandraNetworkAuthorizer");
     }
 
     public Stream<Member> members() {
@@ -234,7 +246,8 @@ public record DatacenterMigration(
                 seen.habits(),
                 seen.data(),
                 seen.streamLimit(),
-                seen.wholeFiles());
+                seen.wholeFiles(),
+                seen.configuration());
     }
 
     private long observedBytes() {

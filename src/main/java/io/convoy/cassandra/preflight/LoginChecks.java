@@ -4,6 +4,7 @@ import io.convoy.cassandra.model.ClientConnection;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.plan.model.Finding;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Whether Convoy can always log in, and whether a freeze binds everybody. */
@@ -14,9 +15,52 @@ final class LoginChecks {
     private LoginChecks() {}
 
     static List<PreflightCheck> all(PlanningPolicy policy) {
-        return List.of(
-                (move, topology) -> onlyTheDefault(topology, policy),
-                (move, topology) -> superusersConnected(topology, policy));
+        return List.of((move, topology) -> move.sourceSettings().requiresLogin()
+                ? Stream.of(
+                                ownPassword(topology, policy),
+                                onlyTheDefault(topology, policy),
+                                superusersConnected(topology, policy),
+                                limitedRoles(move, topology))
+                        .flatMap(findings -> findings)
+                : Stream.of(noAuthentication()));
+    }
+
+    private static Finding noAuthentication() {
+        return PreflightCheck.warning(
+                "authentication",
+                "The cluster has none (AllowAllAuthenticator), so Cassandra treats every client as a superuser and the guardrails"
+                        + " of the freeze bind no one. Only permits protect the rebuild: a DROP TABLE makes it fail, and a"
+                        + " TRUNCATE brings truncated rows back.",
+                "Have every job that drops or truncates tables ask Convoy for a permit, or stop these jobs during the freeze.");
+    }
+
+    private static Stream<Finding> ownPassword(Topology topology, PlanningPolicy policy) {
+        return topology.configuration().ownPasswordMissing()
+                ? Stream.of(
+                        PreflightCheck.blocker(
+                                "role " + policy.superuser(),
+                                "Convoy creates this superuser for itself, but the server finds no password in "
+                                        + policy.password() + ".",
+                                "Put a password of your choice there, restart the server if that is a variable, and plan again."))
+                : Stream.empty();
+    }
+
+    private static Stream<Finding> limitedRoles(DatacenterMigration move, Topology topology) {
+        if (!move.hasDatacenterLimits()) {
+            return Stream.empty();
+        }
+        String target = move.targetName();
+        return topology.configuration().limitedRoles().entrySet().stream()
+                .filter(role -> role.getValue().contains(move.source())
+                        && !role.getValue().contains(target))
+                .map(role -> PreflightCheck.warning(
+                        "role " + role.getKey(),
+                        "It has access to " + String.join(", ", new TreeSet<>(role.getValue()))
+                                + " only, so the nodes of " + target + " would refuse it.",
+                        move.replaces()
+                                ? "Nothing to do: the plan gives it access to " + target + " before the clients move."
+                                : "If its clients are to use " + target
+                                        + ", extend it with ALTER ROLE … WITH ACCESS TO DATACENTERS after the run."));
     }
 
     private static Stream<Finding> onlyTheDefault(Topology topology, PlanningPolicy policy) {

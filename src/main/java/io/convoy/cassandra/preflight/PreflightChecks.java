@@ -49,6 +49,8 @@ public final class PreflightChecks {
         List<PreflightCheck> all = new ArrayList<>(List.of(SoftwareChecks::versionUnknown));
         all.addAll(RingChecks.ALL);
         all.addAll(SoftwareChecks.ALL);
+        all.addAll(SourceSettingsChecks.ALL);
+        all.addAll(ChoiceChecks.ALL);
         all.addAll(KeyspaceChecks.all(policy.pace()));
         all.addAll(LoginChecks.all(policy));
         all.addAll(ClientChecks.ALL);

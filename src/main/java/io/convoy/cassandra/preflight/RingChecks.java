@@ -2,6 +2,7 @@ package io.convoy.cassandra.preflight;
 
 import io.convoy.cassandra.model.AddressOrder;
 import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Counted;
@@ -9,6 +10,7 @@ import io.convoy.plan.model.Finding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -53,6 +55,9 @@ public final class RingChecks {
     }
 
     private static Stream<Finding> nodesDown(DatacenterMigration move, Topology topology) {
+        if (isJmxClosed(move, topology)) {
+            return Stream.empty();
+        }
         return move.members()
                 .filter(member -> !member.up())
                 .map(member -> PreflightCheck.blocker(
@@ -63,21 +68,34 @@ public final class RingChecks {
                                 + " write is lost."));
     }
 
-    private static Stream<Finding> nodesMoving(DatacenterMigration move, Topology topology) {
+    /** Only JMX tells which nodes the failure detector has up. Without it, no node may be called down. */
+    private static boolean isJmxClosed(DatacenterMigration move, Topology topology) {
         return move.members()
-                .filter(Member::up)
+                .allMatch(member -> topology.configuration().jmxFailures().containsKey(member.address()));
+    }
+
+    private static Stream<Finding> nodesMoving(DatacenterMigration move, Topology topology) {
+        boolean jmxClosed = isJmxClosed(move, topology);
+        return move.members()
+                .filter(member -> member.up() || jmxClosed)
                 .filter(member -> !AT_REST.contains(member.mode()))
-                .map(RingChecks::notNormal);
+                .map(member -> member.mode().equals(UNREACHABLE) ? noJmx(member, topology) : notNormal(member));
+    }
+
+    private static Finding noJmx(Member member, Topology topology) {
+        ClusterConfiguration seen = topology.configuration();
+        String state = member.up() || seen.settings().containsKey(member.address()) ? "It is up, but its" : "Its";
+        return PreflightCheck.blocker(
+                node(member),
+                state + " JMX does not answer Convoy."
+                        + Optional.ofNullable(seen.jmxFailures().get(member.address()))
+                                .map(why -> " " + why + ".")
+                                .orElse(""),
+                "Open its JMX port to Convoy and check the credentials under 'access.jmx' in the inventory. Convoy"
+                        + " needs JMX for rebuilds and guardrails.");
     }
 
     private static Finding notNormal(Member member) {
-        if (member.mode().equals(UNREACHABLE)) {
-            return PreflightCheck.blocker(
-                    node(member),
-                    "It is up, but its JMX does not answer Convoy.",
-                    "Open its JMX port to Convoy and check the credentials under 'access.jmx' in the inventory. Convoy"
-                            + " needs JMX for rebuilds and guardrails.");
-        }
         return PreflightCheck.blocker(
                 node(member),
                 "Its mode is " + member.mode() + ", not NORMAL.",

@@ -3,60 +3,25 @@ package io.convoy.cassandra.preflight;
 import io.convoy.cassandra.model.CassandraVersion;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.ring.Topology;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.plan.model.Finding;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whether old and new nodes can form one cluster. */
 final class SoftwareChecks {
 
     static final List<PreflightCheck> ALL = List.of(
-            SoftwareChecks::snitch,
+            SnitchChecks.SOURCE,
             SoftwareChecks::partitioner,
             SoftwareChecks::labelsDiffer,
             SoftwareChecks::versionsDiffer);
 
-    private static final Set<String> UNAWARE = Set.of("SimpleSnitch");
-    private static final Set<String> AWARE = Set.of(
-            "GossipingPropertyFileSnitch",
-            "PropertyFileSnitch",
-            "RackInferringSnitch",
-            "Ec2Snitch",
-            "Ec2MultiRegionSnitch",
-            "GoogleCloudSnitch",
-            "AzureSnitch",
-            "AlibabaCloudSnitch",
-            "CloudstackSnitch");
     private static final String MURMUR3 = "Murmur3Partitioner";
 
     private SoftwareChecks() {}
-
-    private static Stream<Finding> snitch(DatacenterMigration move, Topology topology) {
-        String snitch = topology.snitch();
-        if (UNAWARE.contains(snitch)) {
-            return Stream.of(PreflightCheck.blocker(
-                    "snitch",
-                    snitch + " ignores datacenters: the new nodes would count as nodes of the old datacenter.",
-                    "Change every node to GossipingPropertyFileSnitch, with the datacenter and rack that it has now, in a"
-                            + " rolling restart; then plan again."));
-        }
-        if (!AWARE.contains(snitch)) {
-            return Stream.of(PreflightCheck.warning(
-                    "snitch",
-                    "Convoy does not know " + snitch + ".",
-                    "Make sure that it will place the new nodes in " + move.targetName() + " and in their racks."));
-        }
-        if (!snitch.equals("GossipingPropertyFileSnitch")) {
-            return Stream.of(PreflightCheck.warning(
-                    "snitch",
-                    snitch + " does not read datacenter and rack from each node's own file.",
-                    "Make sure that it will place the new nodes in " + move.targetName()
-                            + " and in their racks; the step" + " that waits for them to join checks it."));
-        }
-        return Stream.empty();
-    }
 
     private static Stream<Finding> partitioner(DatacenterMigration move, Topology topology) {
         if (topology.partitioner().equals(MURMUR3)) {
@@ -84,8 +49,14 @@ final class SoftwareChecks {
     }
 
     private static Stream<Finding> versionsDiffer(DatacenterMigration move, Topology topology) {
-        List<String> versions =
-                move.members().map(Member::version).distinct().sorted().toList();
+        Optional<String> chosen = Provisioning.of(move.cluster()).version();
+        List<String> versions = move.members()
+                .filter(member -> !(move.newDatacenters().contains(member.datacenter())
+                        && chosen.equals(Optional.of(member.version()))))
+                .map(Member::version)
+                .distinct()
+                .sorted()
+                .toList();
         if (versions.size() > 1) {
             return Stream.of(PreflightCheck.blocker(
                     "version",
@@ -98,8 +69,9 @@ final class SoftwareChecks {
                         "version",
                         "The cluster runs " + version + ", the inventory says "
                                 + move.cluster().version() + ".",
-                        "Correct the inventory; the new nodes get " + version
-                                + ", because old and new must be the same."));
+                        "Correct the inventory; the new nodes get "
+                                + chosen.map(later -> later + ".")
+                                        .orElse(version + ", because old and new must be the same.")));
     }
 
     /** First of all findings: whatever else is said of such a cluster does not matter. */

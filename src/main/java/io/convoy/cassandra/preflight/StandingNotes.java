@@ -11,17 +11,29 @@ final class StandingNotes {
 
     static List<Finding> of(DatacenterMigration move, PlanningPolicy policy) {
         List<Finding> notes = new ArrayList<>();
-        if (move.replaces() && !move.isOperated()) {
+        if (!move.isOperated()) {
+            notes.add(PreflightCheck.note(
+                    "settings",
+                    "The new nodes inherit the old ones' settings, except for addresses, paths and the sizes that Cassandra"
+                            + " derives from heap, cores and disks (memtables, caches, compactors).",
+                    "If the old nodes have tuned values there, choose the new ones in target.settings."));
+        }
+        if (move.replaces()
+                && !move.isOperated()
+                && move.targetNodes().stream().allMatch(node -> node.address().isEmpty())) {
             notes.add(PreflightCheck.note(
                     "seeds",
-                    "The new nodes start with seeds in " + move.source() + ", which will be removed.",
-                    "When the run has ended, add nodes of " + move.targetName()
-                            + " to the seeds of every node. This takes effect at the next restart."));
+                    "The inventory names no address in " + move.targetName() + ", so the new nodes start with seeds in "
+                            + move.source() + " only, which will be removed.",
+                    "Add nodes of " + move.targetName()
+                            + " to the seeds of every node; the last step waits for that."));
         }
-        notes.add(PreflightCheck.note(
-                "roles",
-                "The superuser '" + policy.superuser() + "' remains after the run.",
-                "Drop it when Convoy no longer manages this cluster."));
+        if (move.sourceSettings().requiresLogin()) {
+            notes.add(PreflightCheck.note(
+                    "roles",
+                    "The superuser '" + policy.superuser() + "' remains after the run.",
+                    "Drop it when Convoy no longer manages this cluster."));
+        }
         return notes;
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.cassandra.preflight;
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.ring.Topology;
+import io.convoy.cassandra.settings.TokenLayout;
 import io.convoy.inventory.model.Counted;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlannedNode;
@@ -18,6 +19,7 @@ final class TargetChecks {
             TargetChecks::addressTaken,
             TargetChecks::strangersInTarget,
             TargetChecks::fewerRacks,
+            TargetChecks::unevenRacks,
             TargetChecks::remembersRebuild,
             TargetChecks::diskTooSmall);
 
@@ -70,6 +72,21 @@ final class TargetChecks {
                                 + " racks in the inventory, or accept this by approving the" + " plan."));
     }
 
+    private static Stream<Finding> unevenRacks(DatacenterMigration move, Topology topology) {
+        TargetSettings target = new TargetSettings(move);
+        double mean = Math.min(1, (double) target.replicas() / move.target().nodeCount());
+        double fullest = target.layout().largestShare();
+        if (fullest <= mean * TokenLayout.TOLERANCE) {
+            return Stream.empty();
+        }
+        return Stream.of(PreflightCheck.warning(
+                "datacenter " + move.targetName(),
+                "Its racks differ in size: with " + Counted.of(target.replicas(), "replica")
+                        + " the fullest node stores " + Math.round(100 * fullest) + " % of the data, the average node "
+                        + Math.round(100 * mean) + " %.",
+                "Give every rack the same number of nodes, or size the nodes of the small racks for it."));
+    }
+
     private static long racks(List<PlannedNode> nodes) {
         return nodes.stream().map(PlannedNode::rack).distinct().count();
     }
@@ -102,6 +119,13 @@ final class TargetChecks {
     }
 
     private static Optional<Finding> tooSmall(Member member, long share, ByteSize needed) {
+        if (member.diskFree().isEmpty()) {
+            return Optional.of(PreflightCheck.note(
+                    RingChecks.node(member),
+                    "Its free disk space was not checked: Cassandra does not report it.",
+                    "Make sure that it has " + needed + " free, for its share of " + new ByteSize(share)
+                            + " and for compaction."));
+        }
         return member.diskFree()
                 .filter(free -> free.compareTo(needed) < 0)
                 .map(free -> PreflightCheck.blocker(

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -94,10 +95,9 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
         List<Peer> open = nodes.stream()
                 .filter(node -> live.contains(node.address()))
                 .filter(node -> keyspaces.higher(upTo.getOrDefault(node.hostId(), "")) != null)
-                .sorted(Comparator.comparing(Peer::rack))
                 .toList();
         Allowance allowance = link.allowance(live, links.threads());
-        List<String> busy = open.stream()
+        List<String> busy = nextRack(open).stream()
                 .limit(allowance.of(nodes.size()))
                 .map(Peer::address)
                 .toList();
@@ -114,6 +114,14 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                                 .goOn(from.getOrDefault(address, ""), keyspaces, !allowance.clientsWait(), deadline),
                         links.threads())
                 .given();
+    }
+
+    /** The nodes of the first rack that still has files to check. */
+    static List<Peer> nextRack(List<Peer> open) {
+        Optional<String> rack = open.stream().map(Peer::rack).min(Comparator.naturalOrder());
+        return open.stream()
+                .filter(node -> rack.equals(Optional.of(node.rack())))
+                .toList();
     }
 
     private static Outcome outcome(

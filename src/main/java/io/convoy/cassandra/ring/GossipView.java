@@ -46,6 +46,11 @@ public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
         }
     }
 
+    /** Whether any node answered JMX. If none did, an empty view says nothing about who is down. */
+    public boolean isKnown() {
+        return !live.isEmpty();
+    }
+
     public ByteSize load(String address) {
         return loads.getOrDefault(address, new ByteSize(0));
     }

@@ -4,6 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.link.StreamPlan;
+import io.convoy.cassandra.settings.EffectiveSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ record NodeInside(
         List<NodeViews.Client> clients,
         List<String> memory,
         Map<String, ByteSize> data,
-        boolean wholeFiles) {
+        EffectiveSettings settings) {
 
     static NodeInside of(NodeViews views) {
         return new NodeInside(
@@ -25,7 +26,7 @@ record NodeInside(
                 views.clients(),
                 views.rebuildMemory().keySet().stream().sorted().toList(),
                 views.data(),
-                views.sendsWholeFiles());
+                EffectiveSettings.of(views.settings()));
     }
 
     /** In the words of people who know Cassandra. */

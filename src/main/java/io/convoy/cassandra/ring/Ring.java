@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -59,6 +60,25 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
                                 others.stream().map(Peer::other))
                         .toList(),
                 fingerprint(Stream.concat(Stream.of(local), others.stream())));
+    }
+
+    /** The Murmur3 tokens of each node, by its address; none with another partitioner. */
+    public static Map<String, List<Long>> readTokens(CqlNode node) {
+        Row local = node.rows(LOCAL).get(0);
+        Map<String, List<Long>> tokens = new TreeMap<>();
+        if (String.valueOf(local.getString("partitioner")).endsWith("Murmur3Partitioner")) {
+            tokens.put(Peer.local(local, node.endpoint().port()).address(), tokens(local));
+            node.rows(OTHERS).stream()
+                    .filter(Ring::isComplete)
+                    .forEach(row -> tokens.put(Peer.other(row).address(), tokens(row)));
+        }
+        return tokens;
+    }
+
+    private static List<Long> tokens(Row node) {
+        return Objects.requireNonNullElse(node.getSet("tokens", String.class), Set.<String>of()).stream()
+                .map(Long::valueOf)
+                .toList();
     }
 
     private static String fingerprint(Stream<Row> nodes) {

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The roles of a cluster and which of them are superusers, by themselves or through a role granted to them. */
 public record Roles(Map<String, Role> byName) {
@@ -36,6 +38,18 @@ public record Roles(Map<String, Role> byName) {
                 .map(Role::of)
                 .forEach(role -> roles.put(role.name(), role));
         return new Roles(roles);
+    }
+
+    /** The datacenters of each role that was given {@code ACCESS TO DATACENTERS}. */
+    public static Map<String, Set<String>> readDatacenterLimits(CqlNode node) {
+        Map<String, Set<String>> limits = new TreeMap<>();
+        for (Row row : node.rows("SELECT role, dcs FROM system_auth.network_permissions")) {
+            Set<String> datacenters = row.getSet("dcs", String.class);
+            if (datacenters != null && !datacenters.isEmpty()) {
+                limits.put(Objects.requireNonNull(row.getString("role")), new TreeSet<>(datacenters));
+            }
+        }
+        return limits;
     }
 
     public Optional<Role> find(String name) {

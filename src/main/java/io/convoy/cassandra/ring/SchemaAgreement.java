@@ -20,6 +20,9 @@ public final class SchemaAgreement {
     /** Who disagrees; empty when nobody does. */
     public Optional<String> disagreement(ClusterConnections link, Ring ring) {
         GossipView gossip = GossipView.ofAny(ring.addresses(), link);
+        if (!gossip.isKnown()) {
+            return Optional.of("no node answers JMX, so the schema versions are not known");
+        }
         NodeAnswers<String> versions = NodeAnswers.ask(
                 ring.addresses().stream().filter(gossip.live()::contains).toList(),
                 address -> link.jmx(address).schemaVersion(),

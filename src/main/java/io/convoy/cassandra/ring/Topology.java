@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *
  * @param clusterName Cassandra's own {@code cluster_name}
  * @param partitioner its simple class name
- * @param snitch its simple class name
+ * @param snitch the configured {@code endpoint_snitch}, never the dynamic one that wraps it; its simple class name
  * @param schemaVersions addresses by the schema version that they hold; unreachable nodes under {@code UNREACHABLE}
  * @param superusers roles with SUPERUSER that can log in
  * @param clients who is connected, node by node
@@ -36,7 +36,8 @@ public record Topology(
         ClientHabits habits,
         Map<String, ByteSize> data,
         Optional<ByteSize> streamLimit,
-        boolean wholeFiles) {
+        boolean wholeFiles,
+        ClusterConfiguration configuration) {
 
     public Topology(
             String clusterName,
@@ -60,7 +61,8 @@ public record Topology(
                 habits,
                 Map.of(),
                 Optional.empty(),
-                false);
+                false,
+                ClusterConfiguration.UNKNOWN);
     }
 
     public Topology {
@@ -86,7 +88,8 @@ public record Topology(
                 habits,
                 data,
                 streamLimit,
-                wholeFiles);
+                wholeFiles,
+                configuration);
     }
 
     public List<Member> in(String datacenter) {

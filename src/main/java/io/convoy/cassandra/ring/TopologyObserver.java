@@ -9,13 +9,17 @@ import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.model.ClientConnection;
 import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.settings.EffectiveSettings;
+import io.convoy.cassandra.settings.SettingKeys;
 import io.convoy.inventory.model.Cluster;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Looks at a running cluster, at all nodes at the same time. A node that does not answer leaves gaps, never an error: only
@@ -47,7 +51,7 @@ public final class TopologyObserver implements TopologySource {
         return new Topology(
                 ring.clusterName(),
                 simpleName(ring.partitioner()),
-                simpleName(snitch(vitals, link)),
+                simpleName(snitch(inside)),
                 ring.peers().stream()
                         .map(peer -> member(peer, gossip, vitals, inside))
                         .toList(),
@@ -58,7 +62,31 @@ public final class TopologyObserver implements TopologySource {
                 link.habits(vitals.given().keySet(), links.threads()),
                 data(inside),
                 StreamLimits.lowest(vitals.given().keySet(), link, links.threads()),
-                inside.given().values().stream().anyMatch(NodeInside::wholeFiles));
+                inside.given().values().stream()
+                        .anyMatch(seen -> seen.settings().has("stream_entire_sstables", "true")),
+                configuration(node, vitals, inside));
+    }
+
+    private ClusterConfiguration configuration(
+            CqlNode node, NodeAnswers<Vitals> vitals, NodeAnswers<NodeInside> inside) {
+        Map<String, EffectiveSettings> settings = new TreeMap<>();
+        inside.given().forEach((address, seen) -> settings.put(address, seen.settings()));
+        return new ClusterConfiguration(
+                settings,
+                inside.silent(),
+                vitals.silent(),
+                limitedRoles(node),
+                Ring.readTokens(node).values().stream().flatMap(List::stream).collect(Collectors.toSet()),
+                !links.logins().hasOwnPassword());
+    }
+
+    private static Map<String, Set<String>> limitedRoles(CqlNode node) {
+        try {
+            return Roles.readDatacenterLimits(node);
+        } catch (NodeRefusedException e) {
+            // The step that extends them reads them again, as Convoy's own superuser.
+            return Map.of();
+        }
     }
 
     private static Map<String, ByteSize> data(NodeAnswers<NodeInside> inside) {
@@ -114,10 +142,12 @@ public final class TopologyObserver implements TopologySource {
         return clients;
     }
 
-    private static String snitch(NodeAnswers<Vitals> vitals, ClusterConnections link) {
-        return vitals.given().keySet().stream()
-                .findFirst()
-                .map(address -> link.jmx(address).snitch())
+    /** JMX names only the dynamic snitch, which by default wraps the configured one. */
+    private static String snitch(NodeAnswers<NodeInside> inside) {
+        return EffectiveSettings.commonOf(inside.given().values().stream()
+                        .map(NodeInside::settings)
+                        .toList())
+                .find(SettingKeys.SNITCH)
                 .orElse("unknown");
     }
 

@@ -3,6 +3,7 @@ package io.convoy.cassandra.watch;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.NodePulse;
 import io.convoy.cassandra.ring.Peer;
@@ -45,11 +46,26 @@ public final class CassandraStatusProbe implements StatusProbe {
         NodeAnswers<NodePulse> pulses = NodeAnswers.ask(asked, address -> NodePulse.of(address, link), links.threads());
         GossipView gossip = GossipView.ofAny(normal(pulses), link);
         String schemaVersion = commonest(pulses);
+        // A refused JMX connection may also mean that JMX listens on the node's loopback only.
+        List<String> doubtful = ring.addresses().stream()
+                .filter(address -> pulse(address, pulses).isRefused()
+                        || (pulse(address, pulses).isSilent() && !gossip.isKnown()))
+                .toList();
+        Set<String> serving = NodeAnswers.ask(
+                        doubtful, address -> new NodeViews(link.cql(address)).now(), links.threads())
+                .given()
+                .keySet();
         List<ObservedNode> nodes = new ArrayList<>();
         for (Peer peer : ring.peers()) {
             String address = peer.address();
-            nodes.add(new NodeDiagnosis(peer, known.name(address), gossip.live().contains(address))
-                    .observe(pulse(address, pulses), schemaVersion));
+            NodeDiagnosis diagnosis =
+                    new NodeDiagnosis(peer, known.name(address), gossip.live().contains(address));
+            NodePulse pulse = pulse(address, pulses);
+            boolean servesCql = serving.contains(address);
+            nodes.add(
+                    servesCql || (pulse.isSilent() && !gossip.isKnown())
+                            ? diagnosis.observeWithoutJmx(pulse, servesCql)
+                            : diagnosis.observe(pulse, schemaVersion));
         }
         known.outside(ring).forEach(place -> nodes.add(place.observe(pulses)));
         return nodes;

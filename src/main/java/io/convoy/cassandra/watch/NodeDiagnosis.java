@@ -34,6 +34,20 @@ record NodeDiagnosis(Peer peer, String name, boolean live) {
                 reason);
     }
 
+    /** A node whose JMX fails while it serves clients, or while no peer can be asked about it, is not called down. */
+    ObservedNode observeWithoutJmx(NodePulse pulse, boolean servesCql) {
+        String reason = (servesCql ? "answers CQL, but not JMX: " : "answers neither CQL nor JMX: ") + pulse.silence();
+        return new ObservedNode(
+                name,
+                peer.address(),
+                peer.datacenter(),
+                peer.rack(),
+                Lifecycle.UNREACHABLE,
+                Optional.empty(),
+                false,
+                reason);
+    }
+
     private Lifecycle lifecycle(NodePulse pulse) {
         if (pulse.isSilent()) {
             return pulse.isRefused() ? Lifecycle.STOPPED : Lifecycle.UNREACHABLE;

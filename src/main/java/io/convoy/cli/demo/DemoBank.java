@@ -72,8 +72,8 @@ public final class DemoBank implements DemoCluster {
                 .toList());
         Map<String, String> settings = new TreeMap<>(key.nodeSettings());
         settings.put("materialized_views_enabled", "true");
-        lab.directory().configure(CLUSTER, settings);
-        lab.cassandra(CLUSTER, OLD.orders()).start();
+        lab.directory().configure(CLUSTER, key.nodeSecrets());
+        lab.cassandra(CLUSTER, OLD.withSettings(settings).orders()).start();
         LabAccounts.create(operator());
     }
 

@@ -12,6 +12,7 @@ import io.convoy.lab.cassandraclients.LoadOrder;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabCluster;
+import io.convoy.lab.servers.TestClusterSettings;
 import io.convoy.provision.NodeOrder;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -131,6 +132,6 @@ public final class DemoSource implements DemoCluster {
                 Optional.of(OLD_BLOCK + number),
                 "cassandra",
                 LabCluster.USUAL_VERSION,
-                Map.of("cluster_name", CLUSTER.value(), "seeds", String.join(",", oldAddresses())));
+                TestClusterSettings.of(CLUSTER.value(), oldAddresses()));
     }
 }

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.ssl.SSLContexts;
 
@@ -58,6 +59,19 @@ public record LabKey(Path store) {
                 "{enabled: true, optional: false, " + stores,
                 "server_encryption_options",
                 "{internode_encryption: all, " + stores);
+    }
+
+    /** The variables that a machine of the cluster has for the references in its order. */
+    public Map<String, String> nodeSecrets() {
+        Map<String, String> secrets = new TreeMap<>();
+        for (String side : List.of("CLIENT", "SERVER")) {
+            for (String kind : List.of("KEYSTORE", "TRUSTSTORE")) {
+                String variable = "env:" + side + "_ENCRYPTION_OPTIONS_" + kind;
+                secrets.put(variable, store.toString());
+                secrets.put(variable + "_PASSWORD", PASSWORD);
+            }
+        }
+        return secrets;
     }
 
     SSLContext context() {

@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import io.convoy.lab.servers.CassandraControl;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
@@ -70,7 +71,7 @@ final class WitnessStatements {
         return present(bucketStatement(bucket, ConsistencyLevel.LOCAL_QUORUM));
     }
 
-    /** The same by the word of one node, which answers from its own copy where it is a replica. */
+    /** The same by the word of one node, which answers from its own copy where it is a replica and ranks itself first. */
     private BitSet presentOn(Node node, int bucket) {
         return present(bucketStatement(bucket, ConsistencyLevel.LOCAL_ONE).setNode(node));
     }
@@ -94,7 +95,8 @@ final class WitnessStatements {
         for (Node node : session.getMetadata().getNodes().values()) {
             String address = address(node);
             if (addresses.contains(address)) {
-                FinalReading reading = FinalReading.of(acknowledged, bucket -> presentOn(node, bucket));
+                FinalReading reading = new CassandraControl(address)
+                        .withStaticReplicaOrder(() -> FinalReading.of(acknowledged, bucket -> presentOn(node, bucket)));
                 missing.put(address, reading.lost() + reading.unreadable());
             }
         }

@@ -3,6 +3,7 @@ package io.convoy.lab.k8ssandra;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ClusterName;
 import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.servers.TestClusterSettings;
 import io.convoy.provision.NodeOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,11 +89,9 @@ record DatacenterWish(String context, KubernetesObject resource) {
     }
 
     private NodeOrder order(String pod, String rack, List<String> seeds) {
-        Map<String, String> settings = settings();
-        settings.put("cluster_name", clusterName());
-        if (!seeds.isEmpty()) {
-            settings.put("seeds", String.join(",", seeds));
-        }
+        Map<String, String> settings =
+                TestClusterSettings.of(clusterName(), seeds.isEmpty() ? List.of(NodeOrder.ADDRESS) : seeds);
+        settings.putAll(settings());
         return new NodeOrder(
                 ring(),
                 context + "-" + pod,

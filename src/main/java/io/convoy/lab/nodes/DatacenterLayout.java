@@ -1,6 +1,7 @@
 package io.convoy.lab.nodes;
 
 import io.convoy.base.ClusterName;
+import io.convoy.lab.servers.TestClusterSettings;
 import io.convoy.provision.NodeOrder;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,8 @@ public record DatacenterLayout(
     }
 
     private NodeOrder order(int number) {
-        Map<String, String> all = new java.util.TreeMap<>(settings);
-        all.putIfAbsent("cluster_name", cluster.value());
-        all.putIfAbsent("seeds", String.join(",", seeds.isEmpty() ? addresses() : seeds));
+        Map<String, String> all = TestClusterSettings.of(cluster.value(), seeds.isEmpty() ? addresses() : seeds);
+        all.putAll(settings);
         return new NodeOrder(
                 cluster,
                 datacenter.replace('_', '-') + "-" + number,

@@ -4,8 +4,11 @@ import io.convoy.lab.files.LabException;
 import java.io.IOException;
 import java.rmi.NotBoundException;
 import java.util.Collections;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanException;
+import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.RuntimeMBeanException;
 import javax.management.remote.JMXConnector;
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What a running Cassandra is told to do by its JMX. Each call takes as long as the node works on it. */
 public record CassandraControl(String address) {
+
+    private static final String DYNAMIC_SNITCH = "org.apache.cassandra.db:type=DynamicEndpointSnitch";
 
     /** Streams what the node owns from a datacenter; from any node where none is named. */
     public void rebuild(@Nullable String sourceDatacenter) {
@@ -22,6 +27,35 @@ public record CassandraControl(String address) {
     /** Hands the node's data to the others, though a keyspace then has fewer nodes than copies, and leaves the ring. */
     public void decommission() {
         invoke("decommission", boolean.class, true);
+    }
+
+    /**
+     * Runs an action while the node ranks replicas by the static snitch alone: itself first, then its rack. The dynamic snitch
+     * otherwise sends even a pinned {@code LOCAL_ONE} read to a faster replica, which hides a gap in the node's own copy.
+     */
+    public <T> T withStaticReplicaOrder(Supplier<T> action) {
+        try (JMXConnector connector = CassandraLook.connect(address)) {
+            MBeanServerConnection beans = connector.getMBeanServerConnection();
+            Object original = beans.getAttribute(new ObjectName(DYNAMIC_SNITCH), "BadnessThreshold");
+            // No latency is bad enough against this threshold, not even beside a score of zero.
+            setBadnessThreshold(beans, Double.POSITIVE_INFINITY);
+            try {
+                return action.get();
+            } finally {
+                setBadnessThreshold(beans, original);
+            }
+        } catch (IOException | JMException | NotBoundException e) {
+            throw new LabException("The dynamic snitch of " + address + " could not be suspended: " + e, e);
+        }
+    }
+
+    private static void setBadnessThreshold(MBeanServerConnection beans, Object threshold)
+            throws IOException, JMException {
+        String[] signature = Stream.of(String.class, Boolean.class, Integer.class, Integer.class, Double.class)
+                .map(Class::getName)
+                .toArray(String[]::new);
+        @Nullable Object[] arguments = {null, null, null, null, threshold};
+        beans.invoke(new ObjectName(CassandraLook.STORAGE_SERVICE), "updateSnitch", arguments, signature);
     }
 
     private void invoke(String operation, Class<?> type, @Nullable Object argument) {

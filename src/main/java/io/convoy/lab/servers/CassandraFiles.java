@@ -25,8 +25,9 @@ record CassandraFiles(NodeDirectory directory) {
     }
 
     void write(NodeDescription node) {
-        StoredFile.replace(yaml(), CassandraYaml.render(node, directory));
-        StoredFile.replace(rackdc(), "dc=%s\nrack=%s\n".formatted(node.datacenter(), node.rack()));
+        CassandraYaml.render(node)
+                .forEach((name, text) ->
+                        StoredFile.replace(directory.configuration().resolve(name), text));
         StoredFile.replace(logback(), LOGBACK.formatted(directory.logs().resolve("system.log")));
     }
 

@@ -5,6 +5,7 @@ import io.convoy.lab.files.NodeDirectory;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
+import io.convoy.provision.NodeOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +46,14 @@ public record CassandraKind() implements ServerKind {
 
     @Override
     public List<String> contacts(Map<String, String> settings) {
-        return List.of(settings.getOrDefault("seeds", "").split("\\s*,\\s*"));
+        return List.of(settings.getOrDefault("seeds", "")
+                .replace(NodeOrder.ADDRESS, "")
+                .split("\\s*,\\s*"));
     }
 
     @Override
     public Optional<Map<String, String>> alone(String address) {
-        return Optional.of(Map.of());
+        return Optional.of(TestClusterSettings.of("alone", List.of(address)));
     }
 
     @Override

@@ -48,7 +48,8 @@ public final class CassandraLook implements ServerLook {
 
     @Override
     public boolean isReady() {
-        return operationMode().filter("NORMAL"::equals).isPresent() && answers(CassandraKind.NATIVE_PORT);
+        return operationMode().filter("NORMAL"::equals).isPresent()
+                && storageService("NativeTransportRunning").equals(Optional.of(true));
     }
 
     @Override

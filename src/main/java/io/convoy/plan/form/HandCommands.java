@@ -2,10 +2,13 @@ package io.convoy.plan.form;
 
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
+import io.convoy.plan.model.CassandraStep.CheckOwnership;
+import io.convoy.plan.model.CassandraStep.CheckSeeds;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.DropSuperuser;
 import io.convoy.plan.model.CassandraStep.EnsureSuperuser;
+import io.convoy.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.plan.model.CassandraStep.FreezeSchema;
@@ -18,9 +21,11 @@ import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.plan.model.CassandraStep.RepairViews;
+import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
@@ -74,6 +79,19 @@ final class HandCommands {
         say(DeliverHints.class, s -> "nodetool listpendinghints, on every node of " + s.datacenter());
         say(RepairKeyspace.class, s -> "nodetool repair --full" + in(s.datacenters()) + " -- " + s.keyspace());
         say(Preflight.class, s -> "nodetool status; nodetool describecluster; nodetool netstats, on every node");
+        say(
+                VerifySettings.class,
+                s -> "SELECT * FROM system_views.settings, on every node of " + s.datacenter() + " and one of "
+                        + s.source());
+        say(CheckOwnership.class, s -> "nodetool status KEYSPACE");
+        say(
+                ExtendRoles.class,
+                s -> "ALTER ROLE … WITH ACCESS TO DATACENTERS {'" + s.source() + "', '" + s.datacenter()
+                        + "'}, for each role that system_auth.network_permissions limits to " + s.source());
+        say(
+                RestrictRoles.class,
+                s -> "ALTER ROLE … WITH ACCESS TO DATACENTERS {'" + s.source() + "'}, for each role that was extended");
+        say(CheckSeeds.class, s -> "nodetool reloadseeds; grep auto_bootstrap cassandra.yaml, on every node");
         say(JoinDatacenter.class, s -> "nodetool status; nodetool describecluster");
         say(LeaveDatacenter.class, s -> "nodetool decommission, on each node of " + s.datacenter() + ", one at a time");
         say(

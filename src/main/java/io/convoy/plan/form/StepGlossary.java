@@ -4,10 +4,13 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.DurationWords;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
+import io.convoy.plan.model.CassandraStep.CheckOwnership;
+import io.convoy.plan.model.CassandraStep.CheckSeeds;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.DropSuperuser;
 import io.convoy.plan.model.CassandraStep.EnsureSuperuser;
+import io.convoy.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.plan.model.CassandraStep.FreezeSchema;
@@ -20,9 +23,11 @@ import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.plan.model.CassandraStep.RepairViews;
+import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.plan.model.GeneralStep.Pretend;
@@ -108,6 +113,34 @@ final class StepGlossary {
                 "Changes of roles and rights while a datacenter leaves, in a rollback too: they fail from when its nodes"
                         + " stop until it is out of system_auth. So do CREATE TABLE and DROP TABLE, after they have"
                         + " taken effect: the creator of a table then has no rights to it. Pause such jobs meanwhile.");
+        say(
+                VerifySettings.class,
+                s -> (s.beforeRoles()
+                                ? "Every node of " + code(s.datacenter()) + " asks for a login, or else has"
+                                : "Every node of " + code(s.datacenter()) + " has")
+                        + " the settings of " + code(s.source())
+                        + " and of the plan, wherever a difference would lose data, open access or break clients"
+                        + (s.chosen().isEmpty() ? "." : ". Chosen on purpose: " + settings(s.chosen()) + "."),
+                "",
+                "A new node that starts without authentication: it is open from its start until it is stopped. Passwords,"
+                        + " certificates, JVM options and the access to JMX are not compared.");
+        say(
+                CheckOwnership.class,
+                s -> "With a replication factor of " + s.replicas() + ", no node of " + code(s.datacenter())
+                        + " owns over a quarter more than its racks make necessary. Or a person has accepted the imbalance.");
+        say(
+                ExtendRoles.class,
+                s -> "Every role with `ACCESS TO DATACENTERS` that names " + code(s.source()) + " also has "
+                        + code(s.datacenter()) + ".");
+        say(
+                RestrictRoles.class,
+                s -> "No role with `ACCESS TO DATACENTERS` that names " + code(s.source()) + " has "
+                        + code(s.datacenter()) + ".");
+        say(
+                CheckSeeds.class,
+                s ->
+                        "Every node has a seed that is still in the ring, or a person has accepted that it has none. The evidence"
+                                + " lists the seeds and the `auto_bootstrap` that are left to change.");
         say(LeaveDatacenter.class, s -> "No node of " + code(s.datacenter()) + " is in the ring.");
         say(
                 ProveNoClients.class,
@@ -152,7 +185,7 @@ final class StepGlossary {
                 CheckFiles.class,
                 s -> "No data file of " + keyspaces(s.keyspaces()) + " is damaged on any node of "
                         + code(s.datacenter()) + ".",
-                "Every node reads its files once from disk; fewer nodes at a time while clients wait.",
+                "Every node reads its files once from disk, one rack after the other; fewer nodes at a time while clients wait.",
                 "Tables without compression whose files were written with the damage in them.");
         say(
                 FinishTransactions.class,
@@ -167,10 +200,14 @@ final class StepGlossary {
                 FreezeSchema.class,
                 s -> "No table can be dropped or truncated on any node of " + codes(s.datacenters())
                         + ", and no permit to do so is open.",
-                "DROP and TRUNCATE are refused until the schema is released. Reads, writes and CREATE TABLE keep"
+                "DROP and TRUNCATE are refused until the schema is released, and on 5.0 so is ALTER TABLE."
+                        + " Reads, writes and CREATE TABLE keep"
                         + " working. Jobs that ask Convoy for a permit wait automatically.",
-                "Drops by superusers during the freeze: Cassandra's guardrails do not apply to them.");
-        say(ReleaseSchema.class, s -> "DROP and TRUNCATE are allowed again, with each node's original settings.");
+                "Drops by superusers during the freeze, and by any client where there is no authentication: Cassandra's"
+                        + " guardrails do not apply to them.");
+        say(
+                ReleaseSchema.class,
+                s -> "DROP, TRUNCATE and ALTER TABLE are allowed again, with each node's original settings.");
         say(
                 RebuildDatacenter.class,
                 s -> "Every node of " + code(s.datacenter()) + " has copied every range that it owns of "

@@ -37,6 +37,48 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
+    /**
+     * No node of the datacenter differs from the source in a setting that loses data, opens access or breaks clients.
+     *
+     * @param planned values that the plan has decided, instead of the source's
+     * @param chosen the inventory's {@code target.settings}, on top of both
+     * @param beforeRoles whether system_auth is still to be copied; a node that asks for a login is then left to a later step
+     */
+    record VerifySettings(
+            String datacenter,
+            String source,
+            Map<String, String> planned,
+            Map<String, String> chosen,
+            boolean beforeRoles)
+            implements CassandraStep {
+        public VerifySettings {
+            planned = Collections.unmodifiableMap(new TreeMap<>(planned));
+            chosen = Collections.unmodifiableMap(new TreeMap<>(chosen));
+        }
+    }
+
+    /** With so many replicas, no node of the datacenter owns much more than its racks make necessary; or a person accepts it. */
+    record CheckOwnership(String datacenter, int replicas) implements CassandraStep {
+        @Override
+        public boolean takesAnswer() {
+            return true;
+        }
+    }
+
+    /** Every role that is limited to certain datacenters and may use {@code source} may also use {@code datacenter}. */
+    record ExtendRoles(String source, String datacenter) implements CassandraStep {}
+
+    /** No role that may use {@code source} is given access to {@code datacenter} by name. */
+    record RestrictRoles(String source, String datacenter) implements CassandraStep {}
+
+    /** Every node of the ring has a seed that is still a member; or a person accepts that some have none. */
+    record CheckSeeds() implements CassandraStep {
+        @Override
+        public boolean takesAnswer() {
+            return true;
+        }
+    }
+
     /** No node of the datacenter is in the ring; none of them has left data behind that a quorum needs. */
     record LeaveDatacenter(String datacenter) implements CassandraStep {}
 

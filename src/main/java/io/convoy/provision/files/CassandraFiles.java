@@ -1,18 +1,146 @@
 package io.convoy.provision.files;
 
 import io.convoy.provision.NodeOrder;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
-/** Renders {@code cassandra.yaml} and {@code cassandra-rackdc.properties}. */
+/**
+ * Renders {@code cassandra.yaml} and {@code cassandra-rackdc.properties}.
+ *
+ * <p>A key that the order lacks is left to Cassandra's built-in default; directories then lie below {@code cassandra.storagedir}.
+ * Only the node's own address is added.
+ */
 final class CassandraFiles {
+
+    private static final String SEED_PROVIDER = "seed_provider";
+    private static final String PARAMETERS = "parameters";
+    private static final String CLASS_NAME = "class_name";
+    private static final String INDENT = "  ";
+    private static final Pattern PLAIN = Pattern.compile("(?!(?i)null$)-?[A-Za-z0-9][A-Za-z0-9._/+-]*");
+    private static final Pattern FLOW_COLLECTION = Pattern.compile("\\{\\P{Cntrl}*}|\\[\\P{Cntrl}*]");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\u2028\\u2029]");
 
     private CassandraFiles() {}
 
     static Map<String, String> of(NodeOrder order) {
-        StringBuilder yaml = new StringBuilder();
-        order.settings().forEach((key, value) -> yaml.append(key + ": " + value + "\n"));
         Map<String, String> placement = Map.of(
                 "dc", order.placement().datacenter(), "rack", order.placement().rack());
-        return Map.of("cassandra.yaml", yaml.toString(), "cassandra-rackdc.properties", PropertiesText.of(placement));
+        return Map.of("cassandra.yaml", yaml(order), "cassandra-rackdc.properties", PropertiesText.of(placement));
+    }
+
+    private static String yaml(NodeOrder order) {
+        Map<String, String> settings = new TreeMap<>(order.settings());
+        for (String service : List.of("listen", "rpc")) {
+            if (!settings.containsKey(service + "_interface")) {
+                order.address().ifPresent(address -> settings.putIfAbsent(service + "_address", address));
+            }
+        }
+        // A placeholder for an address that the inventory does not name has expanded to nothing.
+        settings.entrySet()
+                .removeIf(entry ->
+                        entry.getKey().endsWith("_address") && entry.getValue().isEmpty());
+        Optional.ofNullable(settings.remove("seeds")).ifPresent(seeds -> {
+            settings.putIfAbsent(SEED_PROVIDER + "." + CLASS_NAME, "org.apache.cassandra.locator.SimpleSeedProvider");
+            settings.putIfAbsent(SEED_PROVIDER + "." + PARAMETERS + ".seeds", seeds);
+        });
+        Mapping root = new Mapping();
+        settings.forEach(root::put);
+        StringBuilder yaml = new StringBuilder();
+        root.children.forEach((key, child) -> {
+            if (key.equals(SEED_PROVIDER) && !child.children.isEmpty()) {
+                writeSeedProvider(yaml, child);
+            } else {
+                write(yaml, "", key, child, key.equals("cluster_name"));
+            }
+        });
+        return yaml.toString();
+    }
+
+    /** Uses the lists of Cassandra's own template, which tools that edit the seeds expect. */
+    private static void writeSeedProvider(StringBuilder yaml, Mapping provider) {
+        yaml.append(SEED_PROVIDER + ":\n");
+        String dash = "  - ";
+        for (Map.Entry<String, Mapping> entry : provider.children.entrySet()) {
+            if (entry.getKey().equals(PARAMETERS)) {
+                yaml.append(dash).append(PARAMETERS + ":\n");
+                String parameterDash = "      - ";
+                for (Map.Entry<String, Mapping> parameter :
+                        entry.getValue().children.entrySet()) {
+                    write(yaml, parameterDash, parameter.getKey(), parameter.getValue(), true);
+                    parameterDash = " ".repeat(parameterDash.length());
+                }
+            } else {
+                write(yaml, dash, entry.getKey(), entry.getValue(), false);
+            }
+            dash = " ".repeat(dash.length());
+        }
+    }
+
+    /** Writes one key. With {@code isText} a value stays a string, even if it reads like a number or a list. */
+    private static void write(StringBuilder yaml, String indent, String key, Mapping node, boolean isText) {
+        yaml.append(indent)
+                .append(PLAIN.matcher(key).matches() ? key : quote(key))
+                .append(':');
+        if (node.children.isEmpty()) {
+            boolean isLiteral = PLAIN.matcher(node.value).matches()
+                    || FLOW_COLLECTION.matcher(node.value).matches();
+            yaml.append(' ')
+                    .append(isLiteral && !isText ? node.value : quote(node.value))
+                    .append('\n');
+            return;
+        }
+        yaml.append('\n');
+        if (!node.value.isEmpty()) {
+            // "authenticator" with "authenticator.parameters.x" is the long form of a class with parameters.
+            node.put(CLASS_NAME, node.value);
+        }
+        node.children.entrySet().stream()
+                .sorted(Comparator.comparing(child -> node.countAncestors(child.getValue())))
+                .forEachOrdered(child ->
+                        write(yaml, indent + INDENT, child.getKey(), child.getValue(), key.equals(PARAMETERS)));
+    }
+
+    private static String quote(String value) {
+        String escaped = CONTROL_CHARACTER
+                .matcher(value.replace("\\", "\\\\").replace("\"", "\\\""))
+                .replaceAll(match ->
+                        "\\\\u" + HexFormat.of().toHexDigits(match.group().charAt(0)));
+        return '"' + escaped + '"';
+    }
+
+    /** One level of the YAML document. */
+    private static final class Mapping {
+
+        private final Map<String, Mapping> children = new TreeMap<>();
+        private String value = "";
+
+        /** A memtable configuration must follow the one from which it inherits. */
+        int countAncestors(Mapping child) {
+            int ancestors = 0;
+            Mapping parent = child.children.get("inherits");
+            while (parent != null && ancestors < children.size()) {
+                ancestors++;
+                parent = children.getOrDefault(parent.value, parent).children.get("inherits");
+            }
+            return ancestors;
+        }
+
+        void put(String dottedKey, String text) {
+            String[] path = dottedKey.split("\\.", 2);
+            Mapping child = children.computeIfAbsent(path[0], unused -> new Mapping());
+            if (path.length == 1) {
+                child.value = text;
+            } else if (path[0].equals(PARAMETERS)) {
+                // The name of a parameter may contain dots.
+                child.children.computeIfAbsent(path[1], unused -> new Mapping()).value = text;
+            } else {
+                child.put(path[1], text);
+            }
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.convoy.cassandra.link;
 
-import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_ONE;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -75,7 +74,7 @@ public record MovedTables(MoveRig rig, LabCluster source) {
         third.stop();
         keyspaces.forEach(keyspace -> write(keyspace, 0, STALE_ROWS, 8));
         source.start(third);
-        assertThat(rig.ids(keyspaces.get(0) + ".t", third.address(), LOCAL_ONE)).isEmpty();
+        assertThat(rig.ownIds(keyspaces.get(0) + ".t", third.address())).isEmpty();
     }
 
     public void setHints(boolean enabled) {

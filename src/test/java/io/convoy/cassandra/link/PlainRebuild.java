@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.lab.servers.CassandraControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,9 +19,10 @@ import javax.management.ObjectName;
 /** What {@code nodetool rebuild} does: one source for each range, and nobody who keeps the schema still. */
 public record PlainRebuild(MoveRig rig, String keyspace) {
 
-    /** On one node, to the end. */
+    /** On one node, to the end, from the replicas in its own rack. */
     public void run(String address) {
-        rig.link().jmxNode(address).ask(this::call);
+        new CassandraControl(address)
+                .withStaticReplicaOrder(() -> rig.link().jmxNode(address).ask(this::call));
     }
 
     /** On one node; returns while it streams. */

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.model;
 
 import io.convoy.base.ByteSize;
+import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.ring.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class RingMaker {
     private List<ClientConnection> clients = List.of();
     private Optional<ByteSize> streamLimit = Optional.empty();
     private boolean wholeFiles;
+    private ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
     private ClientHabits habits = TestClusters.NO_HABITS;
 
     public static RingMaker healthy() {
@@ -116,6 +118,11 @@ public final class RingMaker {
         return this;
     }
 
+    public RingMaker configured(ClusterConfiguration seen) {
+        configuration = seen;
+        return this;
+    }
+
     public Topology made() {
         return new Topology(
                 clusterName,
@@ -129,7 +136,8 @@ public final class RingMaker {
                 habits,
                 Map.of(),
                 streamLimit,
-                wholeFiles);
+                wholeFiles,
+                configuration);
     }
 
     /** One member with other values. */

@@ -1,10 +1,10 @@
 package io.convoy.cassandra.nodes;
 
-import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_ONE;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_QUORUM;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_SERIAL;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.datastax.oss.driver.api.core.CqlSession;
@@ -19,6 +19,7 @@ import io.convoy.cassandra.link.MovedTables;
 import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
+import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.marks.HeldMarks;
 import io.convoy.cassandra.model.Allowance;
@@ -32,8 +33,10 @@ import io.convoy.cassandra.rebuild.CheckFilesHandler;
 import io.convoy.cassandra.rebuild.ForgetRebuildHandler;
 import io.convoy.cassandra.rebuild.RebuildHandler;
 import io.convoy.cassandra.rebuild.RebuildSettings;
+import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologyObserver;
+import io.convoy.cassandra.settings.TokenOwnership;
 import io.convoy.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
@@ -45,6 +48,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.hooks.freeze.NodeGuard;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.lab.cassandraclients.ClientRoute;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
@@ -54,10 +58,13 @@ import io.convoy.lab.nodes.TestLab;
 import io.convoy.nodestatus.Lifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
+import io.convoy.plan.model.CassandraStep.CheckOwnership;
+import io.convoy.plan.model.CassandraStep.CheckSeeds;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.DropSuperuser;
 import io.convoy.plan.model.CassandraStep.EnsureSuperuser;
+import io.convoy.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
@@ -65,12 +72,15 @@ import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.CassandraStep.RepairKeyspace;
+import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.plan.model.Replication;
 import io.convoy.plan.model.Step;
+import io.convoy.provision.NodeOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,8 +90,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -209,11 +221,12 @@ class DatacenterMoveIT {
         tables.make();
         tables.loseWritesOnTheThirdNode(List.of("stale"));
         foreseen = Foreseen.of(rig, whatIsToCome());
-        target.start();
-
-        rig.complete(new JoinDatacenterHandler(rig.links()), new JoinDatacenter(NEW, Map.of(RACK, 3)));
+        startTheTargetWithAnOpenNodeAndCorrectIt();
         replicate("system_auth", Map.of(OLD, 3, NEW, 3));
         rig.complete(new RepairKeyspaceHandler(rig.links()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
+        assertThat(rig.complete(new VerifySettingsHandler(rig.links()), verifySettings(false)))
+                .anyMatch(line -> line.endsWith(String.join(", ", target.addresses()) + ": no critical difference"))
+                .contains("Other difference: " + target.addresses().get(0) + ": max_hint_window is 4h, expected 3h");
         MovedTables.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3, NEW, 3)));
 
         Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
@@ -227,6 +240,124 @@ class DatacenterMoveIT {
                 .hasSize(6)
                 .allMatch(ObservedNode::fullyAvailable);
         assertThat(Objects.requireNonNull(foreseen).changes()).isEmpty();
+    }
+
+    /** The first node starts with Cassandra's defaults for authentication, as from a stock template. */
+    private static void startTheTargetWithAnOpenNodeAndCorrectIt() {
+        List<NodeOrder> orders = new ArrayList<>(TestLab.inOneRack(NEW, RACK));
+        NodeOrder ordered = orders.get(0);
+        Map<String, String> stock = new TreeMap<>(ordered.settings());
+        stock.keySet().removeAll(List.of("authenticator", "authorizer", "network_authorizer"));
+        orders.set(0, withSettings(ordered, stock));
+        TestLab.lab().cassandra(TestLab.CLUSTER, orders).start();
+        JoinDatacenter join = new JoinDatacenter(NEW, Map.of(RACK, 3));
+        rig.complete(new JoinDatacenterHandler(rig.links()), join);
+        VerifySettingsHandler handler = new VerifySettingsHandler(rig.links());
+        String open = target.addresses().get(0);
+
+        Outcome outcome = rig.until(handler, verifySettings(true), end -> !(end instanceof Outcome.Waiting));
+
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
+                .startsWith("Stop " + open + " now")
+                .contains(open + ": authenticator is AllowAllAuthenticator, expected PasswordAuthenticator")
+                .contains(open + ": authorizer is AllowAllAuthorizer, expected CassandraAuthorizer")
+                .doesNotContain(target.addresses().get(1)));
+
+        Map<String, String> corrected = new TreeMap<>(ordered.settings());
+        corrected.put("max_hint_window", "4h");
+        orders.set(0, withSettings(ordered, corrected));
+        target.nodes().get(0).stop();
+        target = TestLab.lab().cassandra(TestLab.CLUSTER, orders);
+        target.start();
+        rig.complete(new JoinDatacenterHandler(rig.links()), join);
+        assertThat(rig.complete(handler, verifySettings(true)))
+                .contains("A connection without credentials was asked to log in by "
+                        + String.join(", ", target.addresses()));
+    }
+
+    private static NodeOrder withSettings(NodeOrder order, Map<String, String> settings) {
+        return new NodeOrder(
+                order.cluster(),
+                order.node(),
+                order.placement(),
+                order.address(),
+                order.software(),
+                order.version(),
+                settings);
+    }
+
+    private static VerifySettings verifySettings(boolean beforeRoles) {
+        return new VerifySettings(NEW, OLD, Map.of("num_tokens", "4"), Map.of(), beforeRoles);
+    }
+
+    @Test
+    @Order(2)
+    void ownershipIsComputedAsCassandraDoes() {
+        Map<String, String> racks = target.addresses().stream().collect(Collectors.toMap(node -> node, node -> RACK));
+        Map<String, List<Long>> tokens = Ring.readTokens(rig.link().anyCql());
+        TreeMap<Long, String> ring = new TreeMap<>();
+        racks.keySet()
+                .forEach(node -> Objects.requireNonNull(tokens.get(node)).forEach(token -> ring.put(token, node)));
+        rig.link()
+                .anyCql()
+                .change("CREATE KEYSPACE halves WITH replication = {'class': 'NetworkTopologyStrategy', '" + NEW
+                        + "': 2}");
+        Map<?, ?> reported = (Map<?, ?>) rig.link()
+                .jmxNode(source.addresses().get(0))
+                .ask(beans -> beans.invoke(
+                        StorageService.bean("org.apache.cassandra.db:type=StorageService"),
+                        "effectiveOwnershipWithPort",
+                        new Object[] {"halves"},
+                        new String[] {String.class.getName()}));
+        rig.link().anyCql().change("DROP KEYSPACE halves");
+
+        assertThat(TokenOwnership.shares(ring, racks, 2)).hasSize(3).allSatisfy((node, share) -> assertThat(
+                        reported.entrySet().stream()
+                                .filter(entry -> entry.getKey().toString().endsWith(node + ":7000"))
+                                .map(entry -> ((Number) entry.getValue()).doubleValue()))
+                .singleElement()
+                .satisfies(owned -> assertThat(owned).isBetween(share - 0.001, share + 0.001)));
+        assertThat(rig.complete(new CheckOwnershipHandler(rig.links()), new CheckOwnership(NEW, 3)))
+                .singleElement()
+                .asString()
+                .contains("own from 100.0 % to 100.0 %");
+    }
+
+    @Test
+    @Order(2)
+    void aRoleThatIsLimitedToTheOldDatacenterGetsTheNewOneAndLosesItAgain() {
+        rig.link()
+                .anyCql()
+                .change("CREATE ROLE billing WITH LOGIN = true AND PASSWORD = 'monthly' AND ACCESS TO DATACENTERS {'"
+                        + OLD + "'}");
+        ClientRoute billing = new ClientRoute(target.addresses(), NEW, "billing", "monthly");
+        assertThatThrownBy(() -> TestCql.open(billing).close())
+                .hasMessageContaining("do not have access to this datacenter");
+        assertThat(new PreflightChecks(TestClusters.POLICY)
+                        .judge(new TopologyObserver(rig.links()).observe(rig.cluster()), TestClusters.orders()))
+                .anyMatch(finding -> finding.subject().equals("role billing"));
+
+        rig.complete(new ExtendRolesHandler(rig.links()), new ExtendRoles(OLD, NEW));
+
+        // The nodes cache a role's datacenters for two seconds.
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> {
+            try (CqlSession session = TestCql.open(billing)) {
+                return session.execute("SELECT data_center FROM system.local").one() != null;
+            }
+        });
+        assertThat(rig.complete(new RestrictRolesHandler(rig.links()), new RestrictRoles(OLD, NEW)))
+                .singleElement()
+                .asString()
+                .endsWith("{billing=[" + OLD + "]}");
+        rig.link().anyCql().change("DROP ROLE billing");
+    }
+
+    @Test
+    @Order(2)
+    void theSeedsOfAllNodesAreRead() {
+        assertThat(rig.complete(new CheckSeedsHandler(rig.links()), new CheckSeeds()))
+                .contains("Of 6 nodes that answered, each has a seed that is in the ring")
+                .noneMatch(line -> line.contains("have left"));
     }
 
     private static List<Step> whatIsToCome() {
@@ -303,7 +434,7 @@ class DatacenterMoveIT {
 
         assertThat(detail(waits)).contains(victim.address());
         assertThat(end).isInstanceOf(Outcome.Done.class);
-        assertThat(rig.ids("bulk.t", victim.address(), LOCAL_ONE)).hasSize(MovedTables.BULK_ROWS);
+        assertThat(rig.ownIds("bulk.t", victim.address())).hasSize(MovedTables.BULK_ROWS);
         assertThat(rig.ids("bulk.t", victim.address(), LOCAL_QUORUM)).hasSize(MovedTables.BULK_ROWS);
     }
 
@@ -321,8 +452,8 @@ class DatacenterMoveIT {
         source.start(victim);
 
         assertThat(end).isInstanceOf(Outcome.Done.class);
-        target.addresses().forEach(address -> assertThat(rig.ids("bulk.t", address, LOCAL_ONE))
-                .hasSize(MovedTables.BULK_ROWS));
+        target.addresses()
+                .forEach(address -> assertThat(rig.ownIds("bulk.t", address)).hasSize(MovedTables.BULK_ROWS));
     }
 
     @Test
@@ -362,7 +493,7 @@ class DatacenterMoveIT {
 
         rig.complete(rebuildHandler(), rebuild("scattered"));
 
-        assertThat(rig.ids("scattered.t", target.addresses().get(0), LOCAL_ONE)).hasSize(MovedTables.ROWS_IN_FILES);
+        assertThat(rig.ownIds("scattered.t", target.addresses().get(0))).hasSize(MovedTables.ROWS_IN_FILES);
         assertThat(target.addresses().stream().flatMap(node -> new RebuildStreams(rig, node).all().stream()))
                 .anyMatch(stream -> stream.peers().size() > 1);
         rig.link().anyCql().change("DROP KEYSPACE scattered");
@@ -492,7 +623,7 @@ class DatacenterMoveIT {
         plain.get(2, TimeUnit.MINUTES);
         assertThat(rig.ids("truncated.t", source.addresses().get(0), LOCAL_QUORUM))
                 .isEmpty();
-        assertThat(rig.ids("truncated.t", target.addresses().get(0), LOCAL_ONE))
+        assertThat(rig.ownIds("truncated.t", target.addresses().get(0)))
                 .as("rows that nobody has any more, and that are back")
                 .isNotEmpty();
         tables.writeFiles("truncated");
@@ -519,7 +650,7 @@ class DatacenterMoveIT {
 
         guard.restore(rig.cluster(), originals);
         assertThat(end).isInstanceOf(Outcome.Done.class);
-        target.addresses().forEach(address -> assertThat(rig.ids(keyspace + ".t", address, LOCAL_ONE))
+        target.addresses().forEach(address -> assertThat(rig.ownIds(keyspace + ".t", address))
                 .hasSize(MovedTables.ROWS_IN_FILES));
     }
 

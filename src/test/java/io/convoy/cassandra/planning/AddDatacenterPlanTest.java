@@ -199,6 +199,7 @@ public class AddDatacenterPlanTest {
                 .containsExactly(
                         "replicate-system_auth",
                         "repair-system_auth",
+                        "verify-settings-dc_new",
                         "replicate-system_distributed",
                         "replicate-system_traces",
                         "replicate-reaper_db",
@@ -327,7 +328,7 @@ public class AddDatacenterPlanTest {
                         "endpoint_snitch", "GossipingPropertyFileSnitch",
                         "num_tokens", "16",
                         "partitioner", "Murmur3Partitioner",
-                        "seeds", "127.0.1.1,127.0.1.2,127.0.1.3"));
+                        "seeds", "127.0.1.1,127.0.1.2,127.0.1.3,127.0.2.1,127.0.2.2,127.0.2.3"));
         assertThat(order.version()).isEqualTo("5.0.9");
     }
 
@@ -456,7 +457,8 @@ public class AddDatacenterPlanTest {
                 ring.habits(),
                 ring.data(),
                 ring.streamLimit(),
-                ring.wholeFiles());
+                ring.wholeFiles(),
+                ring.configuration());
     }
 
     private static Member withLoad(Member member, long bytes) {

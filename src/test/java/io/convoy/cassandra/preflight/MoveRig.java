@@ -26,6 +26,7 @@ import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
+import io.convoy.lab.servers.CassandraControl;
 import io.convoy.plan.model.Step;
 import java.time.Duration;
 import java.util.HashSet;
@@ -101,6 +102,12 @@ public final class MoveRig implements AutoCloseable {
     /** As {@link #until}, with what was remembered so far. */
     public <S extends Step> Outcome goOn(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         return driver.goOn(handler, step, wish);
+    }
+
+    /** The values of a table's column {@code id} in one node's own copy, for the ranges of which it is a replica. */
+    public Set<Integer> ownIds(String table, String address) {
+        return new CassandraControl(address)
+                .withStaticReplicaOrder(() -> ids(table, address, ConsistencyLevel.LOCAL_ONE));
     }
 
     /** The values of a table's column {@code id}, read through one node. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightChecksTest {
 
-    private static final List<String> STANDING = List.of("seeds");
+    private static final List<String> STANDING = List.of("settings", "seeds");
 
     @Test
     void aHealthyRingHasNothingInItsWay() {
@@ -30,11 +30,11 @@ class PreflightChecksTest {
     }
 
     @Test
-    void everyMoveRemindsOfSeedsAndTheRoleThatStays() {
+    void everyMoveRemindsOfTheHostsSettingsAndTheRoleThatStays() {
         assertThat(judge(RingMaker.healthy(), TestClusters.orders()))
                 .allMatch(finding -> finding.severity() == Severity.NOTE)
                 .extracting(Finding::subject)
-                .containsExactly("seeds", "roles");
+                .containsExactly("settings", "roles");
     }
 
     static Stream<Arguments> spoiled() {
@@ -110,8 +110,15 @@ class PreflightChecksTest {
                         RingMaker.healthy().placedBy("Ec2Snitch"),
                         Severity.WARNING,
                         "snitch",
-                        "Ec2Snitch does not read datacenter and rack from each node's own file.",
-                        "Make sure that it will place the new nodes in dc_new"),
+                        "Ec2Snitch takes datacenter and rack from its cloud, not from the inventory.",
+                        "The new nodes get GossipingPropertyFileSnitch instead"),
+                spoiled(
+                        "the snitch does not listen to the new nodes",
+                        RingMaker.healthy().placedBy("PropertyFileSnitch"),
+                        Severity.BLOCKER,
+                        "snitch",
+                        "PropertyFileSnitch places every node that its file does not list in a default datacenter, whatever that node says.",
+                        "Change every node to GossipingPropertyFileSnitch"),
                 spoiled(
                         "the snitch is nobody's",
                         RingMaker.healthy().placedBy("MySnitch"),

@@ -13,6 +13,7 @@ import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.nodes.SuperuserAndClients;
 import io.convoy.cassandra.planning.AddDatacenterPlan;
 import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologyObserver;
 import io.convoy.inventory.binding.AccessReader;
@@ -33,6 +34,9 @@ import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.PlannedStep;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,6 +157,20 @@ class SecuredClusterIT {
             ChangePlan plan = new AddDatacenterPlan(TestClusters.POLICY).of("lab", moving, Optional.of(topology));
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
 
+            assertThat(plan.steps())
+                    .map(PlannedStep::apply)
+                    .filteredOn(ProvisionNodes.class::isInstance)
+                    .singleElement()
+                    .isInstanceOfSatisfying(ProvisionNodes.class, order -> assertThat(order.settings())
+                            .containsEntry("endpoint_snitch", "GossipingPropertyFileSnitch")
+                            .containsEntry("authenticator", "PasswordAuthenticator")
+                            .containsEntry("client_encryption_options.require_client_auth", "true")
+                            .containsEntry("server_encryption_options.internode_encryption", "all")
+                            .containsEntry(
+                                    "server_encryption_options.keystore_password",
+                                    "${env:SERVER_ENCRYPTION_OPTIONS_KEYSTORE_PASSWORD}")
+                            .doesNotContainKeys("listen_address", "memtable_heap_space", "disk_access_mode")
+                            .doesNotContainValue(TestStores.PASSWORD));
             SuperuserAndClients.createSuperuser(rig);
             assertThat(SuperuserAndClients.proveNoClients(
                             rig, "dc_old", new KnownTools(List.of("cassandra"), List.of())))
@@ -174,6 +192,32 @@ class SecuredClusterIT {
                 .contains("it refuses the login. Correct the user and the password behind access.jmx.credentials");
         assertThat(jmxComplaint(DOOR, without("jmx.securityProtocol")))
                 .contains("it expects TLS. Set access.jmx.securityProtocol: SSL");
+    }
+
+    @Test
+    void aRefusedJmxConnectionIsNamedAndNoNodeIsCalledDown() {
+        Map.of(
+                        with("jmx.credentials", "env:WRONG_JMX"), "it refuses the login",
+                        with("jmx.port", Integer.toString(JMX_PORT + 1)), "if JMX listens on the node's loopback only")
+                .forEach((keys, layer) -> {
+                    Cluster moving = moving(discover(DOOR, keys));
+                    try (MoveRig rig = new MoveRig(moving, SECRETS, Map.of())) {
+                        Topology topology = new TopologyObserver(rig.links()).observe(moving);
+
+                        assertThat(new PreflightChecks(TestClusters.POLICY).judge(topology, moving))
+                                .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
+                                .hasSize(2)
+                                .allSatisfy(finding -> assertThat(finding.message() + finding.remedy())
+                                        .contains("It is up", layer)
+                                        .doesNotContain("removenode"));
+                        assertThat(new CassandraStatusProbe(rig.links()).probe(moving))
+                                .filteredOn(node -> node.datacenter().equals("dc_old"))
+                                .hasSize(2)
+                                .allSatisfy(node -> assertThat(node.toString())
+                                        .contains("answers CQL, but not JMX", layer)
+                                        .doesNotContain("DOWN", "STOPPED"));
+                    }
+                });
     }
 
     @Test

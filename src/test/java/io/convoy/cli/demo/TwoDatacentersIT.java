@@ -19,6 +19,7 @@ import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.TestLab;
+import io.convoy.lab.servers.TestClusterSettings;
 import io.convoy.lab.software.LabHome;
 import io.convoy.lab.witness.WitnessReport;
 import io.convoy.provision.NodeOrder;
@@ -111,7 +112,7 @@ class TwoDatacentersIT {
                 Optional.of(requireNonNull(OLD.get(datacenter))),
                 "cassandra",
                 LabCluster.USUAL_VERSION,
-                Map.of("cluster_name", CLUSTER.value(), "seeds", String.join(",", OLD.values())));
+                TestClusterSettings.of(CLUSTER.value(), List.copyOf(OLD.values())));
     }
 
     @AfterEach

@@ -5,10 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.ClusterName;
 import io.convoy.lab.servers.CassandraLook;
+import io.convoy.lab.servers.TestClusterSettings;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class LabProvisionerTrial {
             Optional.empty(),
             "cassandra",
             LabCluster.USUAL_VERSION,
-            Map.of("num_tokens", "8"));
+            TestClusterSettings.of("provisioned", List.of(NodeOrder.ADDRESS)));
 
     @Test
     void aNodeIsProvidedStoppedProvidedAgainAndRetired() {

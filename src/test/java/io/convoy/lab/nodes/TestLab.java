@@ -7,6 +7,7 @@ import io.convoy.lab.software.LabHome;
 import io.convoy.provision.NodeOrder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class TestLab {
 
     public static final ClusterName CLUSTER = new ClusterName("orders");
-    public static final DatacenterLayout SOURCE = DatacenterLayout.first(CLUSTER.value(), "dc_old", "127.11.1", 3);
+    public static final DatacenterLayout SOURCE = DatacenterLayout.first(CLUSTER.value(), "dc_old", "127.11.1", 3)
+            .withSettings(Map.of("network_authorizer", "CassandraNetworkAuthorizer"));
 
     /** Where its target datacenter belongs: {@link #lab()}{@code .cassandra(CLUSTER, TARGET.orders())}, or the provisioner. */
     public static final DatacenterLayout TARGET = SOURCE.beside("dc_new", "127.11.2", 3);

@@ -85,3 +85,36 @@ clients:
 habits: {over: PT1M, lately: {}, everything: {}}
 wholeFiles: true
 data: {archive: 6MiB, customers: 110MiB, orders: 290MiB, scratch: 1MiB}
+configuration:
+  settings:
+    127.1.1.1:
+      otherKeys: []
+      values:
+        authenticator: PasswordAuthenticator
+        authorizer: CassandraAuthorizer
+        cluster_name: orders
+        partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+        endpoint_snitch: GossipingPropertyFileSnitch
+        num_tokens: "4"
+        native_transport_port: "9042"
+        storage_port: "7000"
+        commitlog_sync: periodic
+        commitlog_sync_period: 10000ms
+        commitlog_segment_size: 4MiB
+        max_mutation_size: 2048KiB
+        native_transport_max_frame_size: 16MiB
+        client_encryption_options.enabled: "false"
+        server_encryption_options.internode_encryption: none
+        user_defined_functions_enabled: "false"
+        materialized_views_enabled: "false"
+        cdc_enabled: "false"
+        paxos_variant: v1
+        dynamic_snitch: "true"
+        write_request_timeout: 10000ms
+        memtable_heap_space: 64MiB
+        listen_address: 127.1.1.1
+  cqlFailures: {}
+  jmxFailures: {}
+  limitedRoles: {}
+  tokens: []
+  ownPasswordMissing: false

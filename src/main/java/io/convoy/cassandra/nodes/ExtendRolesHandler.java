@@ -1,0 +1,29 @@
+package io.convoy.cassandra.nodes;
+
+import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.CassandraStep.ExtendRoles;
+import jakarta.inject.Singleton;
+
+/** Lets the roles that are limited to an old datacenter use its replacement. */
+@Singleton
+final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {
+
+    private final CassandraConnections links;
+
+    ExtendRolesHandler(CassandraConnections links) {
+        this.links = links;
+    }
+
+    @Override
+    public Class<ExtendRoles> stepType() {
+        return ExtendRoles.class;
+    }
+
+    @Override
+    public Outcome advance(ExtendRoles step, StepContext context) {
+        return RoleAccess.apply(links.to(context.cluster()), step.source(), step.datacenter(), true);
+    }
+}

@@ -1,0 +1,29 @@
+package io.convoy.cassandra.nodes;
+
+import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.CassandraStep.RestrictRoles;
+import jakarta.inject.Singleton;
+
+/** Takes back the access that {@link ExtendRolesHandler} has given. */
+@Singleton
+final class RestrictRolesHandler implements StatelessHandler<RestrictRoles> {
+
+    private final CassandraConnections links;
+
+    RestrictRolesHandler(CassandraConnections links) {
+        this.links = links;
+    }
+
+    @Override
+    public Class<RestrictRoles> stepType() {
+        return RestrictRoles.class;
+    }
+
+    @Override
+    public Outcome advance(RestrictRoles step, StepContext context) {
+        return RoleAccess.apply(links.to(context.cluster()), step.source(), step.datacenter(), false);
+    }
+}

@@ -1,0 +1,100 @@
+package io.convoy.cassandra.nodes;
+
+import io.convoy.cassandra.settings.EffectiveSettings;
+import io.convoy.cassandra.settings.SettingKeys;
+import io.convoy.execution.run.Outcome;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
+import io.convoy.provision.SettingsComparison;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides which settings of new nodes are compared, and which differences stop the run. Pure. */
+final class SettingsVerdict {
+
+    private final VerifySettings step;
+    private final EffectiveSettings expected;
+    private final SettingsComparison comparison = new SettingsComparison();
+    private final List<String> secured = new ArrayList<>();
+    private final List<String> open = new ArrayList<>();
+    private boolean hasWrongTokens;
+
+    SettingsVerdict(VerifySettings step, EffectiveSettings source) {
+        this.step = step;
+        this.expected = source.with(step.planned()).with(step.chosen());
+        step.chosen().forEach(comparison::deliberate);
+    }
+
+    /** Adds a node; without settings if it asks for a login that it cannot check yet. */
+    void add(String node, Optional<EffectiveSettings> settings) {
+        settings.ifPresentOrElse(actual -> compare(node, actual), () -> addSecured(node));
+    }
+
+    private void addSecured(String node) {
+        if (expected.requiresLogin()) {
+            secured.add(node);
+            comparison.notChecked(node, "all other settings, which a later step reads when the node admits logins");
+        } else {
+            comparison.compare(
+                    node,
+                    SettingKeys.AUTHENTICATOR,
+                    expected.find(SettingKeys.AUTHENTICATOR),
+                    Optional.of("one that asks for a login"),
+                    true);
+        }
+    }
+
+    private void compare(String node, EffectiveSettings actual) {
+        Set<String> keys = new TreeSet<>(expected.values().keySet());
+        keys.addAll(actual.values().keySet());
+        for (String key : keys) {
+            Optional<String> wanted = expected.find(key);
+            if (key.equals("seeds")
+                    || (SettingKeys.isHostSpecific(key) && !step.chosen().containsKey(key))) {
+                continue;
+            }
+            if (wanted.filter(value -> value.contains("${node.")).isPresent()) {
+                comparison.notChecked(node, key + ", which differs from node to node");
+                continue;
+            }
+            boolean isEqual = wanted.filter(value -> actual.has(key, value)).isPresent();
+            comparison.compare(node, key, wanted, isEqual ? wanted : actual.find(key), isCritical(key));
+            hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key);
+        }
+        if (expected.requiresLogin() && !actual.requiresLogin()) {
+            open.add(node);
+        }
+    }
+
+    /** The number of tokens need not match the source's; it is critical where it was ordered. */
+    private boolean isCritical(String key) {
+        return key.equals(SettingKeys.TOKENS)
+                ? step.planned().containsKey(key) || step.chosen().containsKey(key)
+                : SettingKeys.isCritical(key);
+    }
+
+    boolean hasCriticalDifferences() {
+        return comparison.hasCriticalDifferences();
+    }
+
+    Outcome outcome() {
+        if (comparison.outcome() instanceof Outcome.Blocked blocked) {
+            String exposed = open.isEmpty()
+                    ? ""
+                    : "Stop " + String.join(", ", open)
+                            + " now: any client can read and change the cluster's data there without a login. ";
+            String tokens = hasWrongTokens
+                    ? ". A node cannot change num_tokens after it has joined: roll back to replace it"
+                    : "";
+            return new Outcome.Blocked(exposed + blocked.reason() + tokens, blocked.checkAgainAfter());
+        }
+        List<String> evidence = new ArrayList<>();
+        if (!secured.isEmpty()) {
+            evidence.add("A connection without credentials was asked to log in by " + String.join(", ", secured));
+        }
+        evidence.addAll(comparison.evidence());
+        return new Outcome.Done(evidence);
+    }
+}

@@ -1,0 +1,87 @@
+package io.convoy.cassandra.planning;
+
+import io.convoy.cassandra.preflight.DatacenterMigration;
+import io.convoy.cassandra.preflight.TargetSettings;
+import io.convoy.plan.model.CassandraStep.CheckOwnership;
+import io.convoy.plan.model.CassandraStep.CheckSeeds;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
+import io.convoy.plan.model.StepDraft;
+import java.util.List;
+
+/** The steps that read the new nodes' configuration instead of trusting their orders. */
+final class SettingsSteps {
+
+    private static final String READ_ONLY = "This step changes nothing.";
+
+    private SettingsSteps() {}
+
+    /** Comes directly after the join, before the new nodes get any keyspace. */
+    static List<StepDraft> afterJoin(DatacenterMigration move) {
+        String target = move.targetName();
+        StepDraft settings = move.sourceSettings().requiresLogin()
+                ? verify(
+                                move,
+                                ProvisionPhase.PHASE,
+                                "verify-login-",
+                                "Check that the nodes of " + target + " ask for a login",
+                                true)
+                        .because(
+                                "A node without authentication lets any client read all tables through it, and it must not"
+                                        + " receive the password hashes in system_auth. Secured nodes admit no login yet; their other"
+                                        + " settings are compared when they have the roles.")
+                        .notUndone(READ_ONLY)
+                : verifyAll(move, ProvisionPhase.PHASE);
+        StepDraft ownership = StepDraft.of(
+                        ProvisionPhase.PHASE,
+                        "check-ownership-" + target,
+                        "Check that the nodes of " + target + " own balanced shares",
+                        new CheckOwnership(target, new TargetSettings(move).replicas()),
+                        SafetyPhase.LOOK)
+                .because("A node's tokens cannot be changed once it has data. With few random tokens, the fullest node"
+                        + " stores a multiple of the average.")
+                .notUndone(READ_ONLY);
+        return List.of(settings, ownership);
+    }
+
+    /** Comes when the new nodes admit logins, before any other keyspace is replicated to them. */
+    static List<StepDraft> afterRoles(DatacenterMigration move, String phase) {
+        return move.sourceSettings().requiresLogin() ? List.of(verifyAll(move, phase)) : List.of();
+    }
+
+    private static StepDraft verifyAll(DatacenterMigration move, String phase) {
+        return verify(
+                        move,
+                        phase,
+                        "verify-settings-",
+                        "Compare the settings of " + move.targetName() + " with " + move.source(),
+                        false)
+                .because("An order is only a request. A node with another authorizer, encryption, size limit or feature"
+                        + " switch would open access, refuse requests or lose writes, so it must not get data.")
+                .notUndone(READ_ONLY);
+    }
+
+    private static StepDraft verify(
+            DatacenterMigration move, String phase, String verb, String title, boolean beforeRoles) {
+        TargetSettings settings = new TargetSettings(move);
+        String target = move.targetName();
+        return StepDraft.of(
+                phase,
+                verb + target,
+                title,
+                new VerifySettings(target, move.source(), settings.planned(), settings.chosen(), beforeRoles),
+                SafetyPhase.LOOK);
+    }
+
+    static StepDraft checkSeeds() {
+        return StepDraft.of(
+                        "aftercare",
+                        "check-seeds",
+                        "Check the seeds and auto_bootstrap of all nodes",
+                        new CheckSeeds(),
+                        SafetyPhase.LOOK)
+                .because(
+                        "If no seed is left in the ring, no node starts after a stop of all nodes. A node that is added later"
+                                + " from a template with auto_bootstrap: false joins empty and serves reads.")
+                .notUndone("This step only has the nodes read their seeds again.");
+    }
+}

@@ -1,0 +1,78 @@
+package io.convoy.cassandra.preflight;
+
+import io.convoy.cassandra.ring.Topology;
+import io.convoy.cassandra.settings.SettingKeys;
+import io.convoy.plan.model.Finding;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whether old and new nodes will all see the new ones in their planned datacenter and racks. */
+final class SnitchChecks {
+
+    static final PreflightCheck SOURCE = SnitchChecks::source;
+
+    private static final String SUBJECT = "snitch";
+
+    /** Why a node with each of these would put the new nodes into the wrong datacenter. */
+    private static final Map<String, String> UNUSABLE = Map.of(
+            "SimpleSnitch", "ignores datacenters: the new nodes would count as nodes of the old datacenter.",
+            "PropertyFileSnitch",
+                    "places every node that its file does not list in a default datacenter, whatever that node says.",
+            "RackInferringSnitch", "derives datacenter and rack from a node's address, whatever that node says.");
+
+    private SnitchChecks() {}
+
+    private static Stream<Finding> source(DatacenterMigration move, Topology topology) {
+        String snitch = topology.snitch();
+        if (UNUSABLE.containsKey(snitch)) {
+            return Stream.of(PreflightCheck.blocker(
+                    SUBJECT,
+                    snitch + " " + UNUSABLE.get(snitch),
+                    "Change every node to GossipingPropertyFileSnitch, with the datacenter and rack that it has now, in a"
+                            + " rolling restart; then plan again."));
+        }
+        if (TargetSettings.CLOUD_SNITCHES.containsKey(snitch)) {
+            return new TargetSettings(move).chosen().containsKey(SettingKeys.SNITCH)
+                    ? Stream.empty()
+                    : Stream.of(cloud(snitch));
+        }
+        return snitch.equals(TargetSettings.GOSSIPING_SNITCH)
+                ? Stream.empty()
+                : Stream.of(PreflightCheck.warning(
+                        SUBJECT,
+                        "Convoy does not know " + snitch + ".",
+                        "Make sure that it will place the new nodes in " + move.targetName() + " and in their racks."));
+    }
+
+    private static Finding cloud(String snitch) {
+        String remedy =
+                "The new nodes get GossipingPropertyFileSnitch instead; both exchange datacenter and rack by gossip.";
+        if (snitch.startsWith("Ec2")) {
+            remedy +=
+                    " Try the restart of one old node after the new ones have joined: this snitch refuses to start if the"
+                            + " names of the ring do not fit its ec2_naming_scheme.";
+        }
+        if (snitch.equals("Ec2MultiRegionSnitch")) {
+            remedy += " The old nodes announce their public addresses; choose a broadcast_address that they can reach.";
+        }
+        return PreflightCheck.warning(
+                SUBJECT, snitch + " takes datacenter and rack from its cloud, not from the inventory.", remedy);
+    }
+
+    /** Why the new nodes cannot have this snitch. */
+    static Optional<String> objectionToChoice(DatacenterMigration move, String snitch) {
+        if (UNUSABLE.containsKey(snitch)) {
+            return Optional.of(snitch + " " + UNUSABLE.get(snitch));
+        }
+        if (snitch.equals("DynamicEndpointSnitch")) {
+            return Optional.of("DynamicEndpointSnitch only wraps another snitch, and no node starts with it.");
+        }
+        String provider = move.target().provider();
+        return Optional.ofNullable(TargetSettings.CLOUD_SNITCHES.get(snitch))
+                .filter(providers -> !providers.contains(provider.toLowerCase(Locale.ROOT)))
+                .map(providers -> snitch + " needs its own cloud's metadata service, and " + move.targetName()
+                        + " is at " + provider + ".");
+    }
+}

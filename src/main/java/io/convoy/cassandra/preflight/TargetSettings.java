@@ -1,0 +1,207 @@
+package io.convoy.cassandra.preflight;
+
+import io.convoy.cassandra.model.Member;
+import io.convoy.cassandra.ring.Topology;
+import io.convoy.cassandra.settings.EffectiveSettings;
+import io.convoy.cassandra.settings.SettingKeys;
+import io.convoy.cassandra.settings.TokenLayout;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.plan.model.PlannedNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the new nodes are ordered with: the source's settings, then what the move needs, then the operator's choices. */
+public final class TargetSettings {
+
+    static final String GOSSIPING_SNITCH = "GossipingPropertyFileSnitch";
+
+    /** These take datacenter and rack from one cloud's metadata service. The values are the names of that provider. */
+    static final Map<String, Set<String>> CLOUD_SNITCHES = Map.of(
+            "Ec2Snitch", Set.of("aws", "amazon", "ec2"),
+            "Ec2MultiRegionSnitch", Set.of("aws", "amazon", "ec2"),
+            "GoogleCloudSnitch", Set.of("gcp", "google", "gce"),
+            "AzureSnitch", Set.of("azure"),
+            "AlibabaCloudSnitch", Set.of("alibaba", "aliyun"),
+            "CloudstackSnitch", Set.of("cloudstack"));
+
+    private static final int MOST_SEEDS = 3;
+    private static final int USUAL_TOKENS = 16;
+
+    /** Cassandra's own limit. */
+    static final int MOST_TOKENS = 1536;
+
+    private final DatacenterMigration move;
+    private final EffectiveSettings source;
+
+    public TargetSettings(DatacenterMigration move) {
+        this.move = move;
+        this.source = move.sourceSettings();
+    }
+
+    /** The keys of {@code cassandra.yaml} for all new nodes; {@code seeds} stands for the seed provider's parameter. */
+    public Map<String, String> ordered() {
+        Map<String, String> settings = new TreeMap<>();
+        move.observed().ifPresent(topology -> {
+            settings.put("cluster_name", topology.clusterName());
+            settings.put("partitioner", topology.partitioner());
+        });
+        settings.putAll(expected().portable());
+        settings.put("auto_bootstrap", "false");
+        List<String> seeds = seeds();
+        if (!seeds.isEmpty()) {
+            settings.put("seeds", String.join(",", seeds));
+        }
+        settings.putAll(planned());
+        settings.putAll(chosen());
+        return settings;
+    }
+
+    /** The effective settings that a new node should have. */
+    EffectiveSettings expected() {
+        return source.with(planned()).with(chosen());
+    }
+
+    /** What the plan decides itself, whatever the source has. Where an operator runs the nodes, it decides nothing. */
+    public Map<String, String> planned() {
+        if (move.isOperated()) {
+            return Map.of();
+        }
+        return move.observed()
+                .map(topology ->
+                        Map.of(SettingKeys.SNITCH, snitch(topology), SettingKeys.TOKENS, String.valueOf(tokens())))
+                .orElse(Map.of());
+    }
+
+    /** The inventory's {@code target.settings}. */
+    public Map<String, String> chosen() {
+        Map<String, String> chosen = new TreeMap<>();
+        Provisioning.of(move.cluster())
+                .settings()
+                .forEach((key, value) -> chosen.put(SettingKeys.canonical(key), value));
+        return chosen;
+    }
+
+    /** A cloud's snitch works in that cloud only, and even there it ignores the names in the inventory. */
+    private String snitch(Topology topology) {
+        return CLOUD_SNITCHES.containsKey(topology.snitch())
+                ? GOSSIPING_SNITCH
+                : source.find(SettingKeys.SNITCH).orElse(topology.snitch());
+    }
+
+    /** The {@code initial_token} of each new node, by its name; none for a ring that was not observed. */
+    public Map<String, Map<String, String>> nodeSettings() {
+        Map<String, Map<String, String>> settings = new TreeMap<>();
+        move.observed().ifPresent(topology -> layout().tokens(
+                        tokens(),
+                        topology.clusterName() + "/" + move.targetName(),
+                        topology.configuration().tokens())
+                .forEach((node, tokens) -> settings.put(
+                        node,
+                        Map.of(
+                                "initial_token",
+                                tokens.stream().map(String::valueOf).collect(Collectors.joining(","))))));
+        return settings;
+    }
+
+    TokenLayout layout() {
+        return TokenLayout.of(
+                move.targetNodes().stream().collect(Collectors.toMap(PlannedNode::name, PlannedNode::rack)),
+                replicas());
+    }
+
+    /** The replication factor for which the tokens are balanced: the highest of the user keyspaces in the new datacenter. */
+    public int replicas() {
+        return move.keyspaces().stream()
+                .filter(keyspace -> !keyspace.isSystem())
+                .mapToInt(keyspace -> keyspace.spread().in(move.targetName()))
+                .filter(replicas -> replicas > 0)
+                .max()
+                .orElse(Math.min(3, move.target().nodeCount()));
+    }
+
+    /** The version of the new nodes. */
+    public String version() {
+        return Provisioning.of(move.cluster()).version().orElseGet(this::sourceVersion);
+    }
+
+    /** The version that the source runs; the inventory's if the ring was not observed or runs several. */
+    public String sourceVersion() {
+        List<String> seen = move.members(move.source()).stream()
+                .map(Member::version)
+                .distinct()
+                .toList();
+        return seen.size() == 1 ? seen.get(0) : move.cluster().version();
+    }
+
+    /** The CQL port of the old nodes, if it was read. */
+    public Optional<Integer> sourcePort() {
+        return source.find(SettingKeys.NATIVE_PORT).flatMap(value -> number(value, 0xFFFF));
+    }
+
+    /** The CQL port of the new nodes, if it is known. */
+    public Optional<Integer> port() {
+        return expected().find(SettingKeys.NATIVE_PORT).flatMap(value -> number(value, 0xFFFF));
+    }
+
+    /**
+     * Old nodes introduce the new ones to the ring; new nodes keep the list valid when the old ones are gone. A seed never
+     * bootstraps, which these nodes are not meant to do anyway.
+     */
+    private List<String> seeds() {
+        Set<Optional<String>> down = move.members(move.source()).stream()
+                .filter(member -> !member.up())
+                .map(member -> Optional.of(member.address()))
+                .collect(Collectors.toSet());
+        List<String> old = seedsAmong(move.sourceNodes().stream()
+                .filter(node -> !down.contains(node.address()))
+                .toList());
+        return old.isEmpty()
+                ? old
+                : Stream.concat(old.stream(), seedsAmong(move.targetNodes()).stream())
+                        .toList();
+    }
+
+    /** Nodes of different racks come first, so that the loss of a rack leaves a seed. */
+    private static List<String> seedsAmong(List<PlannedNode> nodes) {
+        Set<String> racks = new HashSet<>();
+        List<String> first = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (PlannedNode node : nodes) {
+            node.address().ifPresent(address -> (racks.add(node.rack()) ? first : others).add(address));
+        }
+        return Stream.concat(first.stream(), others.stream()).limit(MOST_SEEDS).toList();
+    }
+
+    private int tokens() {
+        return Optional.ofNullable(chosen().get(SettingKeys.TOKENS))
+                .flatMap(value -> number(value, MOST_TOKENS))
+                .orElseGet(this::sourceTokens);
+    }
+
+    private int sourceTokens() {
+        Map<Integer, Long> nodesByTokens = move.members(move.source()).stream()
+                .filter(member -> member.tokens() > 0)
+                .collect(Collectors.groupingBy(Member::tokens, TreeMap::new, Collectors.counting()));
+        return nodesByTokens.entrySet().stream()
+                .max(Map.Entry.<Integer, Long>comparingByValue()
+                        .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
+                .map(Map.Entry::getKey)
+                .orElse(USUAL_TOKENS);
+    }
+
+    /** A whole number from 1 to the limit; empty for any other text. */
+    static Optional<Integer> number(String text, int limit) {
+        return Optional.of(text)
+                .filter(digits -> digits.matches("[1-9]\\d{0,8}"))
+                .map(Integer::valueOf)
+                .filter(number -> number <= limit);
+    }
+}

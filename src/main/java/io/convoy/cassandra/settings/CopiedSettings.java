@@ -1,0 +1,41 @@
+package io.convoy.cassandra.settings;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Properties;
+
+/** Decides which settings of the source an order repeats, from the list in {@code copied-settings.properties}. */
+final class CopiedSettings {
+
+    private static final Properties DEFAULTS = load();
+
+    private CopiedSettings() {}
+
+    /** Whether a new node needs the key in its file to behave like a node that has this value. */
+    static boolean isNeeded(String key, String value) {
+        String builtIn = DEFAULTS.getProperty(key);
+        if (builtIn != null) {
+            return !SettingValues.areEquivalent(key, builtIn, value);
+        }
+        // An entry of a map is copied if the map is listed.
+        for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
+            if (DEFAULTS.containsKey(key.substring(0, dot) + ".*")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Properties load() {
+        try (InputStream text =
+                Objects.requireNonNull(CopiedSettings.class.getResourceAsStream("copied-settings.properties"))) {
+            Properties defaults = new Properties();
+            defaults.load(text);
+            return defaults;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.convoy.cassandra.settings;
+
+import io.convoy.inventory.model.Provisioning;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The settings with which a node runs, under their current names in {@code cassandra.yaml}. Secrets are replaced by references.
+ *
+ * @param values of the keys that are set; nested keys are joined by dots and lists are JSON
+ * @param otherKeys that the node knows and that have no value here
+ */
+public record EffectiveSettings(Map<String, String> values, Set<String> otherKeys) {
+
+    public static final EffectiveSettings UNKNOWN = new EffectiveSettings(Map.of(), Set.of());
+
+    private static final String REDACTED = "<REDACTED>";
+    private static final String CLIENT_TLS = "client_encryption_options.";
+    private static final String SERVER_TLS = "server_encryption_options.";
+    private static final Pattern TLS_SWITCH =
+            Pattern.compile(".*\\.(enabled|internode_encryption|optional|require_.*)");
+    private static final Pattern STORE = Pattern.compile(".*\\.(keystore|truststore|outbound_keystore)");
+    private static final Pattern MAP =
+            Pattern.compile(".*\\.parameters|memtable\\.configurations|sstable\\.format|startup_checks");
+
+    public EffectiveSettings {
+        values = Collections.unmodifiableMap(new TreeMap<>(values));
+        otherKeys = Set.copyOf(otherKeys);
+    }
+
+    /** Reads the rows of {@code system_views.settings}: the printed value, if any, by name. */
+    public static EffectiveSettings of(Map<String, Optional<String>> rows) {
+        Map<String, String> values = new TreeMap<>();
+        Set<String> keys = new HashSet<>();
+        rows.forEach((name, printed) -> {
+            // The node derives server_encryption_options.enabled from internode_encryption, and warns if a file sets
+            // it.
+            if (!SettingKeys.isFormerName(name) && !name.equals(SERVER_TLS + "enabled")) {
+                keys.add(SettingKeys.canonical(name));
+                printed.ifPresent(text -> SettingValues.flatten(SettingKeys.canonical(name), text, values));
+            }
+        });
+        SettingKeys.AUTH_CLASSES.forEach((key, implied) -> {
+            if (keys.contains(key)) {
+                values.putIfAbsent(key, implied);
+            }
+        });
+        if (keys.contains("storage_compatibility_mode")) {
+            values.putIfAbsent("storage_compatibility_mode", "CASSANDRA_4");
+        }
+        values.replaceAll((key, value) ->
+                SettingKeys.isSecret(key) || value.equals(REDACTED) ? Provisioning.secretPlaceholder(key) : value);
+        removeUnusedEncryptionOptions(values);
+        keys.removeAll(values.keySet());
+        return new EffectiveSettings(values, keys);
+    }
+
+    /** 5.0 prints stores and their passwords as redacted even if they are not set, so only those in use may reach an order. */
+    private static void removeUnusedEncryptionOptions(Map<String, String> values) {
+        Predicate<String> isOn = key -> Boolean.parseBoolean(values.get(key));
+        boolean clients = isOn.test(CLIENT_TLS + "enabled") || isOn.test(CLIENT_TLS + "optional");
+        boolean clientCertificates = isOn.test(CLIENT_TLS + "require_client_auth");
+        boolean peers = !values.getOrDefault(SERVER_TLS + "internode_encryption", "none")
+                        .equals("none")
+                || isOn.test(SERVER_TLS + "optional");
+        boolean files = isOn.test("transparent_data_encryption_options.enabled");
+        values.keySet()
+                .removeIf(key -> !TLS_SWITCH.matcher(key).matches()
+                        && ((!clients && key.startsWith(CLIENT_TLS))
+                                || (!clientCertificates && key.startsWith(CLIENT_TLS + "truststore"))
+                                || (!peers && key.startsWith(SERVER_TLS))
+                                || (!files && key.startsWith("transparent_data_encryption_options."))));
+        values.replaceAll((key, value) -> (!clients && key.startsWith(CLIENT_TLS + "require_"))
+                        || (!peers && key.startsWith(SERVER_TLS + "require_"))
+                ? "false"
+                : value);
+        // A PEM factory takes its keys from its parameters instead.
+        for (String side : List.of(CLIENT_TLS, SERVER_TLS)) {
+            if (values.containsKey(side + "ssl_context_factory.parameters.private_key")) {
+                values.keySet().removeIf(key -> key.startsWith(side + "keystore"));
+            }
+            if (values.containsKey(side + "ssl_context_factory.parameters.trusted_certificates")) {
+                values.keySet().removeIf(key -> key.startsWith(side + "truststore"));
+            }
+        }
+    }
+
+    /** For each key, what most of these nodes have. The result does not depend on their order. */
+    public static EffectiveSettings commonOf(Collection<EffectiveSettings> nodes) {
+        Set<String> keys = new TreeSet<>();
+        nodes.forEach(node -> {
+            keys.addAll(node.values.keySet());
+            keys.addAll(node.otherKeys);
+        });
+        Map<String, String> values = new TreeMap<>();
+        for (String key : keys) {
+            nodes.stream()
+                    .collect(Collectors.groupingBy(node -> node.find(key), Collectors.counting()))
+                    .entrySet()
+                    .stream()
+                    .max(Map.Entry.<Optional<String>, Long>comparingByValue()
+                            .thenComparing(entry -> entry.getKey().orElse("")))
+                    .flatMap(Map.Entry::getKey)
+                    .ifPresent(value -> values.put(key, value));
+        }
+        keys.removeAll(values.keySet());
+        return new EffectiveSettings(values, keys);
+    }
+
+    public Optional<String> find(String key) {
+        return Optional.ofNullable(values.get(key));
+    }
+
+    public boolean isKnown() {
+        return !values.isEmpty();
+    }
+
+    /** Whether the key has a value that means the same as this one. */
+    public boolean has(String key, String value) {
+        return find(key)
+                .filter(own -> SettingValues.areEquivalent(key, own, value))
+                .isPresent();
+    }
+
+    /** Whether clients have to log in. Unknown settings count as yes, because a plan for that case is safe for both. */
+    public boolean requiresLogin() {
+        return !has(SettingKeys.AUTHENTICATOR, "AllowAllAuthenticator");
+    }
+
+    /** Whether this version of Cassandra takes the key with a single value or a list. */
+    public boolean accepts(String key) {
+        if (MAP.matcher(key).matches()) {
+            return false;
+        }
+        return values.containsKey(key)
+                || otherKeys.contains(key)
+                || otherKeys.stream()
+                        .anyMatch(map ->
+                                key.startsWith(map + ".") && MAP.matcher(map).matches());
+    }
+
+    /** These settings with others on top. What only made sense with a replaced value is left out. */
+    public EffectiveSettings with(Map<String, String> overrides) {
+        Map<String, String> merged = new TreeMap<>(values);
+        overrides.forEach((key, value) -> {
+            if (!has(key, value)) {
+                String dependent = key.equals("commitlog_sync") ? "commitlog_sync_" : parametersOf(key);
+                merged.keySet().removeIf(other -> other.startsWith(dependent));
+            }
+        });
+        merged.putAll(overrides);
+        return new EffectiveSettings(merged, otherKeys);
+    }
+
+    /** What another machine's {@code cassandra.yaml} must say to behave like this node. */
+    public Map<String, String> portable() {
+        Map<String, String> portable = new TreeMap<>(values);
+        portable.entrySet()
+                .removeIf(setting -> !STORE.matcher(setting.getKey()).matches()
+                        && !CopiedSettings.isNeeded(setting.getKey(), setting.getValue())
+                        && !isClassWithParameters(setting.getKey()));
+        return portable;
+    }
+
+    /** Parameters need their class in the file even if it is the default one. */
+    private boolean isClassWithParameters(String key) {
+        String parameters = parametersOf(key);
+        return !SettingKeys.isHostSpecific(key)
+                && values.keySet().stream().anyMatch(other -> other.startsWith(parameters));
+    }
+
+    private static String parametersOf(String classKey) {
+        return classKey.replaceFirst("\\.class_name$", "") + ".parameters.";
+    }
+}

@@ -1,0 +1,111 @@
+package io.convoy.cassandra.settings;
+
+import io.convoy.inventory.model.Provisioning;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Classifies the keys of {@code system_views.settings} in Cassandra 4.1 and 5.0. Nested keys are joined by dots. */
+public final class SettingKeys {
+
+    public static final String AUTHENTICATOR = "authenticator";
+    public static final String SNITCH = "endpoint_snitch";
+    public static final String TOKENS = "num_tokens";
+    public static final String NATIVE_PORT = "native_transport_port";
+
+    /** A plain class name in 4.1; in 5.0 a class name with optional parameters. The value is what applies when none is set. */
+    static final Map<String, String> AUTH_CLASSES = Map.of(
+            AUTHENTICATOR,
+            "AllowAllAuthenticator",
+            "authorizer",
+            "AllowAllAuthorizer",
+            "role_manager",
+            "CassandraRoleManager",
+            "network_authorizer",
+            "AllowAllNetworkAuthorizer",
+            "cidr_authorizer",
+            "AllowAllCIDRAuthorizer",
+            "internode_authenticator",
+            "AllowAllInternodeAuthenticator");
+
+    /** The table also lists each setting under its former names. Cassandra does not start with both names in its file. */
+    private static final Pattern FORMER_NAME = anyOf(
+            "(?!block_for_peers_|commitlog_sync_batch_).*_in_(ms|secs?|minutes|bytes|kb|mb)(_per_ip)?",
+            ".*_(mb|megabits)_per_sec",
+            "enable_.*",
+            "(audit_logging|server_encryption|transparent_data_encryption)_options_.*",
+            "tracetype_.*",
+            "user_defined_function_(warn|fail)_timeout",
+            "cache_load_timeout_seconds",
+            "cdc_free_space_check_interval_ms",
+            "compaction_large_partition_warning_threshold_mb",
+            "cross_node_timeout",
+            "prepared_statements_cache_size_mb");
+
+    /** The table shows the values that the node has computed at its start, so a default cannot be told from a choice. */
+    private static final Pattern HOST_SPECIFIC = anyOf(
+            // Identity and network.
+            "(listen|rpc|broadcast|broadcast_rpc)_(address|interface|interface_prefer_ipv6)",
+            "listen_on_broadcast_address",
+            "seeds|seed_provider\\..*|initial_token|auto_bootstrap",
+            // Paths.
+            ".*_(directory|directories|dir)|heap_dump_path|.*\\.archive_command",
+            ".*\\.(keystore|truststore|outbound_keystore)",
+            // Derived from the heap.
+            "(file|networking|key|counter|paxos|prepared_statements)_cache_size",
+            "memtable_(heap|offheap)_space|index_summary_capacity|repair_session_space",
+            "native_transport_max_(message_size|request_data_in_flight.*)",
+            // Derived from the cores and the disks.
+            "available_processors|concurrent_(compactors|validations)|repair_command_pool_size|paxos_repair_parallelism",
+            "memtable_(flush_writers|cleanup_threshold)|(commitlog|cdc)_total_space|data_disk_usage_max_disk_size",
+            "(commitlog_)?disk_access_mode|disk_optimization_strategy|file_cache_round_up");
+
+    private static final Pattern CRITICAL = anyOf(
+            // A difference opens access or locks clients out.
+            "(" + String.join("|", AUTH_CLASSES.keySet()) + ")(\\..*)?",
+            "(client|server)_encryption_options\\.(enabled|internode_encryption|optional|require_.*)",
+            "(transparent_data_encryption|audit_logging)_options\\.enabled",
+            "traverse_auth_from_root|dynamic_data_masking_enabled|partition_denylist_enabled",
+            "allow_(extra_)?insecure_udfs",
+            // A difference makes requests fail that succeed today.
+            "(scripted_)?user_defined_functions(_threads)?_enabled",
+            "(materialized_views|sasi_indexes|transient_replication)_enabled",
+            "max_(mutation|value)_size|batch_size_fail_threshold|tombstone_failure_threshold",
+            "native_transport_(port|port_ssl|max_frame_size|allow_older_protocols)",
+            // A difference loses or misplaces data.
+            "cdc_enabled|hinted_handoff_enabled|paxos_(variant|state_purging)|storage_compatibility_mode",
+            "cluster_name|partitioner|endpoint_snitch|num_tokens|storage_port");
+
+    /** Parameters of plug-ins have no fixed names, and 4.1 redacts nothing. */
+    private static final Pattern SECRET_PARAMETER =
+            Pattern.compile("(?i).*\\.parameters\\..*(pass|secret|token|credential|key$|_keys$).*");
+
+    private SettingKeys() {}
+
+    public static boolean isFormerName(String key) {
+        return FORMER_NAME.matcher(key).matches();
+    }
+
+    /** Whether the value belongs to one machine. Such a setting is neither copied nor compared, unless the operator chooses it. */
+    public static boolean isHostSpecific(String key) {
+        return HOST_SPECIFIC.matcher(key).matches();
+    }
+
+    /** Whether a difference between old and new nodes loses data, opens access or breaks clients. */
+    public static boolean isCritical(String key) {
+        return CRITICAL.matcher(key).matches();
+    }
+
+    static boolean isSecret(String key) {
+        return Provisioning.isSecret(key) || SECRET_PARAMETER.matcher(key).matches();
+    }
+
+    /** The one name of a setting that 5.0 knows as both {@code authenticator} and {@code authenticator.class_name}. */
+    public static String canonical(String key) {
+        String parent = key.replaceFirst("\\.class_name$", "");
+        return AUTH_CLASSES.containsKey(parent) ? parent : key;
+    }
+
+    private static Pattern anyOf(String... alternatives) {
+        return Pattern.compile(String.join("|", alternatives));
+    }
+}

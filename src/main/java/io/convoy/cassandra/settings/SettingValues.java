@@ -1,0 +1,204 @@
+package io.convoy.cassandra.settings;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads values as {@code system_views.settings} prints them, and tells whether two spellings mean the same. */
+public final class SettingValues {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern QUANTITY = Pattern.compile("(-?\\d{1,20}(?:\\.\\d{1,20})?)(\\p{L}*)(/s)?");
+    private static final Pattern OWN_PACKAGE = Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
+    private static final Pattern MEMTABLE = Pattern.compile("(?s)(?:([^+{]+)\\+)?([^{]*)(\\{.*})?");
+    private static final Map<String, Long> NANOSECONDS = Map.of(
+            "ns", 1L,
+            "us", 1_000L,
+            "µs", 1_000L,
+            "ms", 1_000_000L,
+            "s", 1_000_000_000L,
+            "m", 60_000_000_000L,
+            "h", 3_600_000_000_000L,
+            "d", 86_400_000_000_000L);
+    private static final Map<String, Long> BYTES = Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
+
+    private SettingValues() {}
+
+    /** Whether two values of a key are equal apart from units, case of booleans, order of lists and Cassandra's own packages. */
+    public static boolean areEquivalent(String key, String one, String other) {
+        return one.equals(other)
+                || (!key.equals("cluster_name") && normalise(key, one).equals(normalise(key, other)));
+    }
+
+    /** A class of Cassandra's own without its package; any other class unchanged. */
+    public static String shortClassName(String className) {
+        return OWN_PACKAGE.matcher(className).replaceFirst("");
+    }
+
+    /** The bytes of a size such as {@code 16MiB}; empty for any other value. */
+    public static Optional<BigDecimal> bytes(String value) {
+        Matcher quantity = QUANTITY.matcher(value);
+        return quantity.matches() && quantity.group(3) == null ? scale(quantity, BYTES) : Optional.empty();
+    }
+
+    /** Whether a chosen value is of the same kind as a node's: a boolean, a number, a duration, a size, a rate or a list. */
+    public static boolean isSameKind(String key, String one, String other) {
+        return kind(key, one).equals(kind(key, other));
+    }
+
+    /** What a value is, in words for a message; empty for free text. */
+    public static String kind(String key, String value) {
+        String normalised = normalise(key, value);
+        if (normalised.equals("true") || normalised.equals("false")) {
+            return "true or false";
+        }
+        if (normalised.startsWith("[")) {
+            return "a list";
+        }
+        Matcher quantity = QUANTITY.matcher(normalised);
+        if (!quantity.matches()) {
+            return "";
+        }
+        return switch (quantity.group(2)) {
+            case "" -> "a number";
+            case "ns" -> "a duration such as 500ms";
+            case "B" -> quantity.group(3) == null ? "a size such as 16MiB" : "a rate such as 24MiB/s";
+            default -> "";
+        };
+    }
+
+    private static String normalise(String key, String value) {
+        if (value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")) {
+            return value.toLowerCase(Locale.ROOT);
+        }
+        if (isEnclosed(value, '[', ']')) {
+            return new TreeSet<>(items(value)).toString();
+        }
+        // Cassandra prints these periods as seconds without a unit.
+        Matcher quantity =
+                QUANTITY.matcher(key.endsWith("_save_period") && value.matches("\\d+") ? value + "s" : value);
+        if (!quantity.matches()) {
+            return shortClassName(value);
+        }
+        String perSecond = quantity.group(3) == null ? "" : "/s";
+        return scale(quantity, Map.of("", 1L))
+                .map(BigDecimal::toPlainString)
+                .or(() -> scale(quantity, NANOSECONDS).map(amount -> amount.toPlainString() + "ns"))
+                .or(() -> scale(quantity, BYTES).map(amount -> amount.toPlainString() + "B" + perSecond))
+                .orElse(value);
+    }
+
+    private static Optional<BigDecimal> scale(Matcher quantity, Map<String, Long> units) {
+        return Optional.ofNullable(units.get(quantity.group(2))).map(factor -> new BigDecimal(quantity.group(1))
+                .multiply(BigDecimal.valueOf(factor))
+                .stripTrailingZeros());
+    }
+
+    /** Adds a printed value in the form of an order: a map as one dotted key for each entry, a list as JSON. */
+    static void flatten(String key, String printed, Map<String, String> settings) {
+        if (key.equals("cluster_name") || SettingKeys.isSecret(key)) {
+            settings.put(key, printed);
+        } else if (isEnclosed(printed, '{', '}')) {
+            entries(printed).forEach((name, value) -> flatten(key + "." + name, value, settings));
+        } else if (key.matches("memtable\\.configurations\\.[^.]+")) {
+            flattenMemtable(key, printed, settings);
+        } else if (isEnclosed(printed, '[', ']') && !key.contains(".parameters.")) {
+            settings.put(key, JSON.valueToTree(items(printed)).toString());
+        } else {
+            settings.put(key, printed);
+        }
+    }
+
+    /** A memtable configuration prints as {@code parent+ClassName{parameters}}, each part optional. */
+    private static void flattenMemtable(String key, String printed, Map<String, String> settings) {
+        Matcher parts = MEMTABLE.matcher(printed);
+        if (parts.matches()) {
+            List<String> names = List.of("inherits", "class_name", "parameters");
+            for (int i = 0; i < names.size(); i++) {
+                String part = parts.group(i + 1);
+                if (part != null && !part.isEmpty()) {
+                    flatten(key + "." + names.get(i), part, settings);
+                }
+            }
+        }
+    }
+
+    private static List<String> items(String list) {
+        Optional<JsonNode> json = parseJson(list);
+        if (json.isEmpty()) {
+            return split(list, ", ");
+        }
+        List<String> items = new ArrayList<>();
+        json.get().forEach(item -> items.add(text(item)));
+        return items;
+    }
+
+    private static Map<String, String> entries(String map) {
+        Map<String, String> entries = new TreeMap<>();
+        Optional<JsonNode> json = parseJson(map);
+        if (json.isPresent()) {
+            json.get().properties().stream()
+                    .filter(entry -> !entry.getValue().isNull())
+                    .forEach(entry -> entries.put(entry.getKey(), text(entry.getValue())));
+        } else {
+            for (String entry : split(map, ", [\\w.-]+=")) {
+                String[] parts = entry.split("=", 2);
+                if (parts.length == 2) {
+                    entries.put(parts[0], parts[1]);
+                }
+            }
+        }
+        return entries;
+    }
+
+    /** Splits the output of Java's {@code toString()} of a collection at the commas outside nested collections. */
+    private static List<String> split(String collection, String boundary) {
+        Matcher next = Pattern.compile(boundary).matcher(collection);
+        List<String> parts = new ArrayList<>();
+        int end = collection.length() - 1;
+        int start = 1;
+        int depth = 0;
+        for (int i = start; i < end; i++) {
+            char character = collection.charAt(i);
+            if (character == '{' || character == '[') {
+                depth++;
+            } else if (character == '}' || character == ']') {
+                depth--;
+            } else if (depth == 0 && character == ',' && next.region(i, end).lookingAt()) {
+                parts.add(collection.substring(start, i));
+                start = i + 2;
+            }
+        }
+        if (start < end) {
+            parts.add(collection.substring(start, end));
+        }
+        return parts;
+    }
+
+    /** Nodes can be told to print collections as JSON, and the inventory writes lists so. */
+    private static Optional<JsonNode> parseJson(String text) {
+        try {
+            return Optional.of(JSON.readTree(text));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(JsonNode node) {
+        return node.isValueNode() ? node.asText() : node.toString();
+    }
+
+    private static boolean isEnclosed(String text, char open, char close) {
+        return text.length() >= 2 && text.charAt(0) == open && text.charAt(text.length() - 1) == close;
+    }
+}

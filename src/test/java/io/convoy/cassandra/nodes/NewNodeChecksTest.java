@@ -1,0 +1,164 @@
+package io.convoy.cassandra.nodes;
+
+import static io.convoy.cassandra.settings.TestSettings.open;
+import static io.convoy.cassandra.settings.TestSettings.secured;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.model.TestClusters;
+import io.convoy.cassandra.nodes.CheckSeedsHandler.Startup;
+import io.convoy.cassandra.ring.Peer;
+import io.convoy.cassandra.ring.Ring;
+import io.convoy.cassandra.settings.EffectiveSettings;
+import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.plan.model.CassandraStep.CheckOwnership;
+import io.convoy.plan.model.CassandraStep.JoinDatacenter;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The verdicts on new nodes' settings, tokens, seeds and roles, without a cluster. */
+class NewNodeChecksTest {
+
+    private static final Map<String, String> PLANNED = Map.of("num_tokens", "16");
+    private static final List<Peer> RING = List.of(peer("10.0.2.1", "new"), peer("10.0.2.2", "new"));
+
+    @ParameterizedTest
+    @CsvSource({
+        "authorizer, AllowAllAuthorizer, CassandraAuthorizer",
+        "network_authorizer, CassandraNetworkAuthorizer, AllowAllNetworkAuthorizer",
+        "client_encryption_options.enabled, true, false",
+        "user_defined_functions_enabled, true, false",
+        "cdc_enabled, true, false",
+        "max_mutation_size, 1MiB, 16384KiB",
+        "storage_compatibility_mode, NONE, CASSANDRA_4",
+        "endpoint_snitch, SimpleSnitch, GossipingPropertyFileSnitch",
+        "num_tokens, 256, 16"
+    })
+    void aCriticalDifferenceStopsTheRunUnlessItWasChosen(String key, String actual, String expected) {
+        Optional<EffectiveSettings> node = Optional.of(secured(key + "=" + actual));
+
+        assertThat(reason(verify(secured(), Map.of(), node)))
+                .contains("new-1: " + key + " is " + actual + ", expected " + expected);
+        assertThat(evidence(verify(secured(), Map.of(key, actual), node)))
+                .contains("Chosen in target.settings: " + key + " is " + actual);
+    }
+
+    @Test
+    void otherDifferencesAreListedAndThoseOfTheHostAreNot() {
+        EffectiveSettings node = secured(
+                "read_request_timeout=9s",
+                "max_mutation_size=16MiB",
+                "memtable_heap_space=1MiB",
+                "listen_address=10.0.2.1");
+
+        assertThat(evidence(verify(secured(), Map.of(), Optional.of(node))))
+                .filteredOn(line -> line.contains("difference:"))
+                .containsExactly("Other difference: new-1: read_request_timeout is 9s, expected 5000ms");
+    }
+
+    @Test
+    void anOpenNodeInASecuredClusterIsToBeStoppedAndASecuredOneInAnOpenClusterLocksClientsOut() {
+        assertThat(reason(verify(secured(), Map.of(), Optional.of(open())))).startsWith("Stop new-1 now");
+        assertThat(reason(verify(open(), Map.of(), Optional.empty()))).contains("expected AllowAllAuthenticator");
+        assertThat(evidence(verify(secured(), Map.of(), Optional.empty())))
+                .anyMatch(line -> line.startsWith("Not checked on new-1"));
+    }
+
+    @Test
+    void anUnbalancedRingStopsTheRunUntilAPersonAcceptsIt() {
+        CheckOwnership step = new CheckOwnership("new", 1);
+        Map<String, String> racks = Map.of("a", "r1", "b", "r1");
+        Map<String, List<Long>> skewed = Map.of("a", List.of(0L), "b", List.of(1L << 62));
+
+        assertThat(reason(CheckOwnershipHandler.judge(step, racks, skewed, Optional.empty())))
+                .contains("from 25.0 % to 75.0 % (a)");
+        assertThat(evidence(CheckOwnershipHandler.judge(step, racks, skewed, Optional.of("large disks"))))
+                .contains("The imbalance was accepted: large disks");
+        assertThat(CheckOwnershipHandler.judge(
+                        step, racks, Map.of("a", List.of(0L), "b", List.of(Long.MAX_VALUE)), Optional.empty()))
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(CheckOwnershipHandler.judge(step, racks, Map.of("a", List.of(0L)), Optional.empty()))
+                .isInstanceOf(Outcome.Waiting.class);
+    }
+
+    @Test
+    void aNodeWithoutASeedInTheRingWaitsForTheOperator() {
+        NodeAnswers<Startup> nodes = new NodeAnswers<>(
+                Map.of(
+                        "10.0.2.1",
+                        new Startup(Set.of("10.0.1.1"), true),
+                        "10.0.2.2",
+                        new Startup(Set.of("10.0.2.1"), true)),
+                Map.of());
+
+        assertThat(CheckSeedsHandler.judge(RING, nodes, Optional.empty()))
+                .isInstanceOfSatisfying(Outcome.NeedsOperator.class, wait -> assertThat(
+                                wait.request().instructions().get(0))
+                        .startsWith("On 10.0.2.1, set seed_provider's seeds to \"10.0.2.1,10.0.2.2\""));
+        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, Optional.of("tomorrow"))))
+                .anyMatch(line -> line.endsWith("tomorrow"));
+    }
+
+    @Test
+    void leftoversThatDoNoHarmYetAreFollowUps() {
+        NodeAnswers<Startup> nodes = new NodeAnswers<>(
+                Map.of("10.0.2.1", new Startup(Set.of("10.0.1.1", "10.0.2.1"), false)), Map.of("10.0.2.2", "no route"));
+
+        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, Optional.empty())))
+                .anyMatch(line -> line.startsWith("Follow-up: the seeds of 10.0.2.1"))
+                .anyMatch(line -> line.startsWith("Follow-up: 10.0.2.1 started with auto_bootstrap: false"))
+                .contains("Not checked on 10.0.2.2: no route");
+    }
+
+    @Test
+    void rolesLoseDatacentersThatHaveLeftBecauseCassandraRefusesTheirNames() {
+        Map<String, Set<String>> limits = Map.of("billing", Set.of("old", "gone"), "done", Set.of("old", "new"));
+
+        assertThat(RoleAccess.changes(limits, Set.of("old", "new"), "new", true))
+                .isEqualTo(Map.of("billing", Set.of("old", "new")));
+        assertThat(RoleAccess.changes(limits, Set.of("old", "new"), "new", false))
+                .isEqualTo(Map.of("done", Set.of("old")));
+    }
+
+    @Test
+    void aNodeThatJoinsAnotherDatacenterIsNamed() {
+        JoinDatacenter step = new JoinDatacenter("dc_new", Map.of("r1", 1));
+        Function<String, Ring> ring =
+                datacenter -> new Ring("orders", "Murmur3Partitioner", List.of(peer("127.0.2.1", datacenter)), "");
+
+        assertThat(JoinDatacenterHandler.wrongDatacenter(step, TestClusters.orders(), ring.apply("dc_old")))
+                .get()
+                .asString()
+                .startsWith("Node 127.0.2.1 has joined datacenter dc_old, expected dc_new");
+        assertThat(JoinDatacenterHandler.wrongDatacenter(step, TestClusters.orders(), ring.apply("unknown")))
+                .isEmpty();
+    }
+
+    private static Outcome verify(
+            EffectiveSettings source, Map<String, String> chosen, Optional<EffectiveSettings> node) {
+        SettingsVerdict verdict =
+                new SettingsVerdict(new VerifySettings("new", "old", PLANNED, chosen, node.isEmpty()), source);
+        verdict.add("new-1", node);
+        return verdict.outcome();
+    }
+
+    private static String reason(Outcome outcome) {
+        return ((Outcome.Blocked) outcome).reason();
+    }
+
+    private static List<String> evidence(Outcome outcome) {
+        return ((Outcome.Done) outcome).evidence();
+    }
+
+    private static Peer peer(String address, String datacenter) {
+        return new Peer(address, new Endpoint(address, 9042), address, datacenter, "r1", "5.0.9", "v1", 16);
+    }
+}
