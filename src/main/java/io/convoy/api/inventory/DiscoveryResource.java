@@ -10,6 +10,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -37,7 +38,12 @@ class DiscoveryResource {
     @APIResponse(responseCode = "200", description = "An inventory file of one cluster, as application/yaml or JSON")
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
     public String yaml(@Nullable DiscoveryRequest request) {
-        return InventoryExport.yaml(discovered(request));
+        Fleet fleet = discovered(request);
+        String comments = discoveries.warnings(request == null ? "" : request.where(), fleet).stream()
+                // A node's own words must not end the comment.
+                .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
+                .collect(Collectors.joining());
+        return comments + InventoryExport.yaml(fleet);
     }
 
     @POST

@@ -6,6 +6,7 @@ import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.link.Credentials;
+import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.ring.GossipView;
@@ -17,6 +18,7 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads a running Cassandra cluster: one CQL address is enough, and JMX tells the sizes where it can be reached. */
@@ -53,6 +55,25 @@ final class CassandraDiscovery implements ClusterDiscovery {
         } catch (IllegalArgumentException e) {
             // Cassandra allows names that no inventory does.
             throw refusal(address, "its names are not valid in an inventory: " + e.getMessage());
+        }
+    }
+
+    /** The data size is known if any node has answered JMX; otherwise one node is asked again for the layer that fails. */
+    @Override
+    public List<String> warnings(Cluster discovered) {
+        Optional<String> address = discovered.datacenters().stream()
+                .flatMap(datacenter -> datacenter.nodes(discovered.name()).stream())
+                .flatMap(node -> node.address().stream())
+                .findFirst();
+        if (discovered.profile().dataSize().isPresent() || address.isEmpty()) {
+            return List.of();
+        }
+        try (ClusterConnections link = links.once(discovered)) {
+            link.jmx(address.get()).operationMode();
+            return List.of();
+        } catch (UnreachableException | NodeRefusedException e) {
+            return List.of("Convoy needs JMX on every node to move this cluster. " + e.getMessage()
+                    + ". Discovery takes these keys too, as in --access jmx.credentials=env:NAME.");
         }
     }
 

@@ -153,6 +153,10 @@ final class ImportCommand implements Callable<Integer> {
             request.put("credentials", running.credentials);
         }
         String yaml = convoy.postFor("/inventory/discoveries", request, YAML);
+        session.say(yaml.lines()
+                .takeWhile(line -> line.startsWith("# Warning: "))
+                .map(line -> line.substring("# ".length()))
+                .toList());
         if (write == null) {
             ImportReport.show(session, convoy.postBytes(path(), yaml.getBytes(UTF_8)));
         } else {

@@ -2,6 +2,7 @@ package io.convoy.inventory.discovery;
 
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import java.util.List;
 
 /** Reads a running cluster into the inventory's form. One for each kind of cluster that can be asked. */
 public interface ClusterDiscovery {
@@ -16,4 +17,9 @@ public interface ClusterDiscovery {
      * @throws io.convoy.base.Refusal where nothing answers, or nobody is let in
      */
     Cluster discover(Access way);
+
+    /** What will keep Convoy from moving a cluster that it has just discovered, each as whole sentences. */
+    default List<String> warnings(Cluster discovered) {
+        return List.of();
+    }
 }

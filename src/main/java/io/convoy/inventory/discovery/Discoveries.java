@@ -57,6 +57,15 @@ public class Discoveries {
                 .orElseGet(() -> discoverCluster(address, way));
     }
 
+    /** The warnings about a fleet that {@link #discover} has read at this address. */
+    public List<String> warnings(String address, Fleet discovered) {
+        return known.stream()
+                .filter(discovery -> address.startsWith(discovery.scheme() + SEPARATOR))
+                .flatMap(discovery ->
+                        discovered.clusters().stream().flatMap(cluster -> discovery.warnings(cluster).stream()))
+                .toList();
+    }
+
     private Fleet discoverCluster(String address, Map<String, String> way) {
         int separator = address.indexOf(SEPARATOR);
         String scheme = separator < 0 ? "" : address.substring(0, separator);

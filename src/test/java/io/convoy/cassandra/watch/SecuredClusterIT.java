@@ -210,6 +210,10 @@ class SecuredClusterIT {
                                 .allSatisfy(finding -> assertThat(finding.message() + finding.remedy())
                                         .contains("It is up", layer)
                                         .doesNotContain("removenode"));
+                        assertThat(new CassandraDiscovery(rig.links()).warnings(moving))
+                                .singleElement()
+                                .asString()
+                                .contains(layer);
                         assertThat(new CassandraStatusProbe(rig.links()).probe(moving))
                                 .filteredOn(node -> node.datacenter().equals("dc_old"))
                                 .hasSize(2)
