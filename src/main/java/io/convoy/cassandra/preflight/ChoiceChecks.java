@@ -4,6 +4,7 @@ import io.convoy.cassandra.model.CassandraVersion;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.cassandra.settings.SettingKeys;
 import io.convoy.cassandra.settings.SettingValues;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.plan.model.Finding;
 import java.math.BigDecimal;
 import java.util.List;
@@ -19,6 +20,7 @@ final class ChoiceChecks {
 
     static final List<PreflightCheck> ALL = List.of(
             (move, topology) -> version(move),
+            (move, topology) -> runningVersions(move),
             (move, topology) -> keys(move),
             (move, topology) -> combinations(move),
             (move, topology) -> deliberateDifferences(move));
@@ -74,6 +76,17 @@ final class ChoiceChecks {
                                 + " on: it may not know the source's settings and file formats.",
                         remedy))
                 : Stream.empty();
+    }
+
+    /** Any version but the source's or the chosen one is a blocker of its own. */
+    private static Stream<Finding> runningVersions(DatacenterMigration move) {
+        return Provisioning.of(move.cluster()).version().stream()
+                .flatMap(chosen -> move.members(move.targetName()).stream()
+                        .filter(member -> !member.version().equals(chosen))
+                        .map(member -> PreflightCheck.warning(
+                                RingChecks.node(member),
+                                "It runs " + member.version() + ", but was ordered with " + chosen + ".",
+                                "Upgrade it now or after the move.")));
     }
 
     private static int patch(String version) {

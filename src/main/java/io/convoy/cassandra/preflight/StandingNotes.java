@@ -18,15 +18,15 @@ final class StandingNotes {
                             + " derives from heap, cores and disks (memtables, caches, compactors).",
                     "If the old nodes have tuned values there, choose the new ones in target.settings."));
         }
-        if (move.replaces()
-                && !move.isOperated()
-                && move.targetNodes().stream().allMatch(node -> node.address().isEmpty())) {
-            notes.add(PreflightCheck.note(
-                    "seeds",
-                    "The inventory names no address in " + move.targetName() + ", so the new nodes start with seeds in "
-                            + move.source() + " only, which will be removed.",
-                    "Add nodes of " + move.targetName()
-                            + " to the seeds of every node; the last step waits for that."));
+        if (move.replaces() && !move.isOperated()) {
+            new TargetSettings(move)
+                    .whyNoNewSeeds()
+                    .ifPresent(why -> notes.add(PreflightCheck.note(
+                            "seeds",
+                            why + ". So the new nodes start with seeds in " + move.source()
+                                    + " only, which will be removed.",
+                            "When they have joined, add nodes of " + move.targetName()
+                                    + " to the seeds of every node; the last step waits for that.")));
         }
         if (move.sourceSettings().requiresLogin()) {
             notes.add(PreflightCheck.note(

@@ -163,10 +163,25 @@ public final class TargetSettings {
         List<String> old = seedsAmong(move.sourceNodes().stream()
                 .filter(node -> !down.contains(node.address()))
                 .toList());
-        return old.isEmpty()
+        return old.isEmpty() || whyNoNewSeeds().isPresent()
                 ? old
                 : Stream.concat(old.stream(), seedsAmong(move.targetNodes()).stream())
                         .toList();
+    }
+
+    /** Why the new nodes cannot be seeds from their first start, as the beginning of a sentence. */
+    Optional<String> whyNoNewSeeds() {
+        if (seedsAmong(move.targetNodes()).isEmpty()) {
+            return Optional.of("The inventory names no address in " + move.targetName());
+        }
+        // The default role is written with timestamp 0, so it loses against a changed one, but not against one that is
+        // long gone.
+        return move.observed()
+                .filter(topology ->
+                        source.requiresLogin() && topology.configuration().defaultRoleMissing())
+                .map(topology ->
+                        "The cluster has no role 'cassandra', and a new seed that cannot reach the old nodes would"
+                                + " start alone and create it again, with its default password");
     }
 
     /** Nodes of different racks come first, so that the loss of a rack leaves a seed. */

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param limitedRoles the datacenters of each role that may not use all of them
  * @param tokens all Murmur3 tokens of the ring
  * @param ownPasswordMissing whether the server lacks the password for Convoy's own superuser
+ * @param defaultRoleMissing whether the role {@code cassandra} was not found, in whatever state
  */
 public record ClusterConfiguration(
         Map<String, EffectiveSettings> settings,
@@ -25,10 +26,11 @@ public record ClusterConfiguration(
         Map<String, String> jmxFailures,
         Map<String, Set<String>> limitedRoles,
         Set<Long> tokens,
-        boolean ownPasswordMissing) {
+        boolean ownPasswordMissing,
+        boolean defaultRoleMissing) {
 
     public static final ClusterConfiguration UNKNOWN =
-            new ClusterConfiguration(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), false);
+            new ClusterConfiguration(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), false, false);
 
     public ClusterConfiguration {
         settings = Map.copyOf(settings);

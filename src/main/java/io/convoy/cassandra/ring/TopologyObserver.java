@@ -64,11 +64,11 @@ public final class TopologyObserver implements TopologySource {
                 StreamLimits.lowest(vitals.given().keySet(), link, links.threads()),
                 inside.given().values().stream()
                         .anyMatch(seen -> seen.settings().has("stream_entire_sstables", "true")),
-                configuration(node, vitals, inside));
+                configuration(node, roles, vitals, inside));
     }
 
     private ClusterConfiguration configuration(
-            CqlNode node, NodeAnswers<Vitals> vitals, NodeAnswers<NodeInside> inside) {
+            CqlNode node, Roles roles, NodeAnswers<Vitals> vitals, NodeAnswers<NodeInside> inside) {
         Map<String, EffectiveSettings> settings = new TreeMap<>();
         inside.given().forEach((address, seen) -> settings.put(address, seen.settings()));
         return new ClusterConfiguration(
@@ -77,7 +77,8 @@ public final class TopologyObserver implements TopologySource {
                 vitals.silent(),
                 limitedRoles(node),
                 Ring.readTokens(node).values().stream().flatMap(List::stream).collect(Collectors.toSet()),
-                !links.logins().hasOwnPassword());
+                !links.logins().hasOwnPassword(),
+                roles.find("cassandra").isEmpty());
     }
 
     private static Map<String, Set<String>> limitedRoles(CqlNode node) {

@@ -122,6 +122,28 @@ class OrdinaryClusterPlanTest {
     }
 
     @Test
+    void newNodesAreNoSeedsWhereTheyCouldBringBackTheDroppedDefaultRole() {
+        ClusterConfiguration dropped = new ClusterConfiguration(
+                Map.of("127.0.1.1", secured()), Map.of(), Map.of(), Map.of(), Set.of(), false, true);
+        ChangePlan plan = plan(RingMaker.healthy().configured(dropped), Provisioning.DEFAULT);
+
+        assertThat(steps(plan, ProvisionNodes.class).get(0).settings())
+                .containsEntry("seeds", "127.0.1.1,127.0.1.2,127.0.1.3");
+        assertThat(plan.findings()).extracting(Finding::subject).contains("seeds");
+    }
+
+    @Test
+    void aNewNodeThatDidNotGetTheChosenVersionIsNamed() {
+        ChangePlan plan = plan(
+                ring(secured()).and(TestClusters.members("dc_new", 2, 1)),
+                new Provisioning(Optional.empty(), Optional.of("5.0.10"), Map.of()));
+
+        assertThat(plan.findings())
+                .extracting(Finding::message)
+                .contains("It runs 5.0.9, but was ordered with 5.0.10.");
+    }
+
+    @Test
     void aCloudsSnitchIsNotHandedOn() {
         ChangePlan plan = plan(ring(secured("endpoint_snitch=Ec2Snitch")).placedBy("Ec2Snitch"), Provisioning.DEFAULT);
 
@@ -139,6 +161,7 @@ class OrdinaryClusterPlanTest {
                 Map.of(),
                 Map.of(),
                 Set.of(),
+                false,
                 false);
 
         assertThat(blockers(plan(RingMaker.healthy().configured(mixed), Provisioning.DEFAULT)))
@@ -148,7 +171,7 @@ class OrdinaryClusterPlanTest {
     @Test
     void settingsThatNoOldNodeTellsBlock() {
         ClusterConfiguration refused = new ClusterConfiguration(
-                Map.of(), Map.of("127.0.1.1", "no SELECT permission"), Map.of(), Map.of(), Set.of(), false);
+                Map.of(), Map.of("127.0.1.1", "no SELECT permission"), Map.of(), Map.of(), Set.of(), false, false);
 
         assertThat(blockers(plan(RingMaker.healthy().configured(refused), Provisioning.DEFAULT)))
                 .singleElement()
@@ -240,7 +263,7 @@ class OrdinaryClusterPlanTest {
     private static ClusterConfiguration configuration(
             EffectiveSettings settings, Map<String, Set<String>> limitedRoles, boolean ownPasswordMissing) {
         return new ClusterConfiguration(
-                Map.of("127.0.1.1", settings), Map.of(), Map.of(), limitedRoles, Set.of(), ownPasswordMissing);
+                Map.of("127.0.1.1", settings), Map.of(), Map.of(), limitedRoles, Set.of(), ownPasswordMissing, false);
     }
 
     private static ChangePlan plan(RingMaker ring, Provisioning choices) {

@@ -118,3 +118,4 @@ configuration:
   limitedRoles: {}
   tokens: []
   ownPasswordMissing: false
+  defaultRoleMissing: false
