@@ -50,6 +50,18 @@ public final class InheritedSettings {
         return new BrokerFile(settings, Set.of());
     }
 
+    /** Returns the keys about access that {@link #dataSettingsOf} drops although new listeners do not replace them, sorted. */
+    public static List<String> droppedAccessKeys(BrokerFile source) {
+        Set<String> ofListeners =
+                Set.of(BrokerFile.INTER_BROKER_LISTENER, SettingKeys.SASL_MECHANISMS, SettingKeys.CLIENT_AUTH);
+        return source.common().keySet().stream()
+                .filter(key -> source.find(key).isPresent()
+                        && SettingKeys.withoutListener(key).equals(key))
+                .filter(key -> SettingKeys.isCritical(key) && !SettingKeys.isAboutData(key))
+                .filter(key -> !SettingKeys.isZooKeeperOnly(key) && !ofListeners.contains(key))
+                .toList();
+    }
+
     private static Map<String, String> forVersion(
             BrokerFile source, Map<String, String> common, VersionChange versions) {
         Map<String, String> settings = new TreeMap<>(common);

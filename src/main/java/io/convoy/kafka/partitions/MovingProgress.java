@@ -48,12 +48,16 @@ record MovingProgress(int partitions, long bytes, List<Progress.Part> parts) {
         String detail = "%d of %d partitions have arrived, %d are moving"
                 .formatted(partitions - open, partitions, moves.begun().size());
         String left = moves.left() == 0 ? "" : "; " + new ByteSize(moves.left()) + " left to copy";
-        // The estimate covers only the copying. Elections take time too, also for empty partitions.
-        String ends = rest.filter(time -> moves.left() > 0 && time.toSeconds() > 0)
-                .map(time -> ", about " + DurationWords.of(time) + " of copying")
-                .orElse("");
+        String ends = estimate(moves.left(), rest);
         double arrived = 1 - (double) open / Math.max(1, partitions);
         double copied = 1 - (double) moves.left() / Math.max(1, bytes);
         return Progress.of(detail + left + ends, (arrived + Math.max(0, copied)) / 2, parts);
+    }
+
+    /** The estimate covers only the copying. Elections take time too, also when no byte is left. */
+    static String estimate(long bytesLeft, Optional<Duration> rest) {
+        return rest.filter(time -> bytesLeft > 0 && time.toSeconds() > 0)
+                .map(time -> ", about " + DurationWords.of(time) + " of copying")
+                .orElse("");
     }
 }

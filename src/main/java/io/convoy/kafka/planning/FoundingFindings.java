@@ -2,6 +2,7 @@ package io.convoy.kafka.planning;
 
 import io.convoy.inventory.model.Target;
 import io.convoy.kafka.config.BrokerTemplate;
+import io.convoy.kafka.config.InheritedSettings;
 import io.convoy.kafka.config.OrderFindings;
 import io.convoy.kafka.config.VersionChange;
 import io.convoy.kafka.model.BrokerFile;
@@ -26,14 +27,9 @@ final class FoundingFindings {
         ofVersion(VersionChange.of(move.nodes().cluster())).ifPresent(findings::add);
         ofControllerSecurity(template, ordered).ifPresent(findings::add);
         ofPort(move, template, ordered).ifPresent(findings::add);
-        Founding.service(move)
-                .ifPresent(service -> findings.add(new Finding(
-                        Severity.WARNING,
-                        "settings",
-                        "The source's listeners and plugins belong to its managed service, so the new brokers inherit only the settings"
-                                + " about data. They get the listeners " + ordered.listeners() + ".",
-                        "Put listeners, authentication and authorizer into target.settings. The run stops if the new brokers lack"
-                                + " an authorizer that the source has, unless target.settings says so.")));
+        if (Founding.service(move).isPresent()) {
+            findings.add(ofManagedSource(move, template, ordered));
+        }
         if (ordered.settings().entrySet().stream()
                 .anyMatch(setting -> setting.getKey().endsWith("sasl.enabled.mechanisms")
                         && setting.getValue().contains("SCRAM"))) {
@@ -54,6 +50,26 @@ final class FoundingFindings {
                             "If clients rely on automatic creation, enable it after the move and restart the brokers one by one."));
         }
         return findings;
+    }
+
+    private static Finding ofManagedSource(TwoClusterMigration move, BrokerTemplate template, BrokerFile ordered) {
+        String inherited =
+                "The source's listeners and plugins belong to its managed service, so the new brokers inherit only"
+                        + " the settings about data. They get the listeners " + ordered.listeners();
+        List<String> undecided = InheritedSettings.droppedAccessKeys(move.sourceBroker()).stream()
+                .filter(key -> !template.chosen().containsKey(key))
+                .toList();
+        return undecided.isEmpty()
+                ? new Finding(
+                        Severity.WARNING,
+                        "settings",
+                        inherited + ".",
+                        "Put listeners, authentication and authorizer into target.settings unless every client may connect.")
+                : new Finding(
+                        Severity.BLOCKER,
+                        "settings",
+                        inherited + ", and would lack " + String.join(", ", undecided) + ".",
+                        "Give each of these keys a value in target.settings; an empty authorizer.class.name means no authorizer.");
     }
 
     private static Optional<Finding> ofVersion(VersionChange versions) {

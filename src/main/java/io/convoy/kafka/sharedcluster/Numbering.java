@@ -2,7 +2,6 @@ package io.convoy.kafka.sharedcluster;
 
 import io.convoy.kafka.client.Quorum;
 import io.convoy.kafka.model.BrokerId;
-import io.convoy.kafka.model.FreeNumbers;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.plan.model.PlannedNode;
 import java.util.HashSet;

@@ -10,16 +10,23 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
 import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.planning.DrainOutPlan;
 import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.kafka.twoclusters.LabSteps;
+import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.nodes.ZooKeeperLayout;
+import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
+import io.convoy.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioners;
@@ -172,6 +179,34 @@ class NewBrokerSettingsIT {
 
         assertThat(TestLab.provisioner().look(order())).isEqualTo(new ProvisionState.Absent());
         assertThat(readRecords(OLD)).isEqualTo(ALL_RECORDS);
+    }
+
+    @Test
+    @Order(5)
+    void aSecondClusterOfKafka4StartsAsOrderedAndPassesTheCheck() {
+        try (KafkaRig newer = rig.withTargetVersion(KafkaLayout.USUAL_VERSION)) {
+            ChangePlan plan = DrainOutPlan.of(
+                    "lab",
+                    TwoClusterMigration.of(
+                            MovingNodes.of(newer.cluster()), newer.links().side(newer.cluster(), "dc_old")));
+            LabSteps founding = new LabSteps(plan, newer.cluster());
+            assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
+
+            founding.provide("provision-dc_new");
+            Outcome outcome = newer.until(
+                    new FoundClusterHandler(newer.links()),
+                    founding.apply("found-dc_new", FoundCluster.class),
+                    seen -> !(seen instanceof Outcome.Waiting));
+
+            assertThat(outcome).isInstanceOf(Outcome.Done.class);
+            assertThat(BrokerFile.ofFirst(newer.links()
+                                    .side(newer.cluster(), "dc_new")
+                                    .brokerFiles(List.of(new BrokerId(1))))
+                            .running()
+                            .effective())
+                    .containsEntry("log.retention.hours", "8760")
+                    .containsEntry("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+        }
     }
 
     private static JoinBrokers join() {

@@ -211,6 +211,11 @@ public final class KafkaRig implements AutoCloseable {
         return new KafkaRig(withChoices(cluster, Optional.empty(), settings));
     }
 
+    /** The same cluster, whose inventory has this {@code target.version}. */
+    public KafkaRig withTargetVersion(String version) {
+        return new KafkaRig(withChoices(cluster, Optional.of(version), Map.of()));
+    }
+
     public static KafkaCluster withChoices(
             KafkaCluster cluster, Optional<String> version, Map<String, String> settings) {
         return with(

@@ -249,6 +249,28 @@ class BrokerOrdersTest {
                 .isEmpty();
     }
 
+    @Test
+    void aManagedSourcePassesOnOnlyItsSettingsAboutDataAndItsAuthorizerIsNotDroppedSilently() throws IOException {
+        BrokerFile strimzi = new BrokerFile(
+                Map.of(
+                        "listeners", "REPLICATION-9091://0.0.0.0:9091",
+                        "metric.reporters", "io.strimzi.Reporter",
+                        "authorizer.class.name", "io.strimzi.Authorizer",
+                        "log.retention.hours", "8760"),
+                Set.of("ssl.keystore.password"));
+        ChangePlan decided = second(strimzi, cluster("", Map.of("authorizer.class.name", "")));
+
+        assertThat(blockers(second(strimzi, cluster("", Map.of()))))
+                .singleElement()
+                .asString()
+                .contains("would lack authorizer.class.name");
+        assertThat(blockers(decided)).isEmpty();
+        assertThat(serverProperties(decided, "provision-dc_new", 0))
+                .containsEntry("listeners", "PLAINTEXT://127.21.2.1:9092,CONTROLLER://127.21.2.1:9093")
+                .containsEntry("log.retention.hours", "8760")
+                .doesNotContainKeys("metric.reporters", "ssl.keystore.password");
+    }
+
     private static KafkaCluster cluster(String version, Map<String, String> settings) {
         return KafkaRig.withChoices(
                 (KafkaCluster) PaymentsView.cluster(), Optional.of(version).filter(text -> !text.isEmpty()), settings);

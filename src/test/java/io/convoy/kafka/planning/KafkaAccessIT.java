@@ -119,7 +119,10 @@ class KafkaAccessIT {
         assertThat(PlanForm.yaml(steps.plan())).doesNotContain(SecuredListeners.PASSWORD, "store-password");
 
         ProvisionState without = steps.until(
-                ProvisionState.Failed.class, provision, first, Map.of("inter.broker.listener.name", "INTERNAL"));
+                ProvisionState.Failed.class,
+                provision,
+                first,
+                Map.of("advertised.listeners", "MUTUAL://" + NodeOrder.ADDRESS + ":9096"));
         assertThat(without.toString())
                 .contains("inter.broker.listener.name must be a listener name defined in advertised.listeners");
         steps.discard(provision, first);

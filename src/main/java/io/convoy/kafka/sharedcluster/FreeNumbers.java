@@ -1,4 +1,4 @@
-package io.convoy.kafka.model;
+package io.convoy.kafka.sharedcluster;
 
 import java.util.List;
 import java.util.Set;
@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
  *
  * @param highest that a broker may have; Kafka with ZooKeeper keeps those above {@code reserved.broker.max.id} for itself
  */
-public record FreeNumbers(Set<Integer> taken, int highest) {
+record FreeNumbers(Set<Integer> taken, int highest) {
 
-    public FreeNumbers {
+    FreeNumbers {
         taken = Set.copyOf(taken);
     }
 
     /** So many; the lowest free ones where there are not enough behind the others. */
-    public List<Integer> next(int count) {
+    List<Integer> next(int count) {
         int last = taken.stream().mapToInt(id -> id).max().orElse(0);
         int first = last <= highest - count ? last + 1 : 1;
         return IntStream.iterate(first, id -> id + 1)

@@ -1,4 +1,4 @@
-package io.convoy.kafka.model;
+package io.convoy.kafka.sharedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
