@@ -1,0 +1,27 @@
+package io.convoy.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Follows the commands of {@code docs/provisioning.md} against the packaged product. */
+class ProvisioningPageIT {
+
+    @RegisterExtension
+    final OperatorShell shell = new OperatorShell("pretend");
+
+    @Test
+    void theSampleProgramPassesTheCheckAndABrokenOneDoesNot() {
+        shell.follow("docs/first-migration.md", "Before you start").runToEnd();
+        Walkthrough page = shell.follow("docs/provisioning.md", "With a program");
+
+        assertThat(page.runThrough("convoy provisioner check pretend")).contains("Provisioner pretend passed");
+        assertThat(page.runThrough("convoy provisioner check pretend --lifecycle"))
+                .contains("retire can be repeated", "Provisioner pretend passed");
+        assertThat(page.remainingLabels()).isEmpty();
+
+        shell.save("pretend.sh", "echo 'Quota CPUS exceeded' >&2; exit 1\n");
+        assertThat(shell.run("convoy provisioner check pretend", 1)).contains("FAILED", "Quota CPUS exceeded");
+    }
+}
