@@ -67,8 +67,7 @@ final class LoginChecks {
         if (topology.superusers().isEmpty()) {
             return Stream.of(PreflightCheck.warning(
                     "roles",
-                    "Convoy found no superuser that can log in: it may not read the roles, or the cluster does not"
-                            + " check logins.",
+                    "Convoy found no superuser that can log in: it may not read the roles.",
                     "Name a superuser under 'access.credentials' in the inventory. Without one, Convoy can neither"
                             + " create its own nor change system_auth."));
         }

@@ -106,13 +106,16 @@ public final class SettingValues {
 
     /** Adds a printed value in the form of an order: a map as one dotted key for each entry, a list as JSON. */
     static void flatten(String key, String printed, Map<String, String> settings) {
-        if (key.equals("cluster_name") || SettingKeys.isSecret(key)) {
+        if (key.equals("cluster_name") || key.contains(".parameters.") || SettingKeys.isSecret(key)) {
             settings.put(key, printed);
         } else if (isEnclosed(printed, '{', '}')) {
-            entries(printed).forEach((name, value) -> flatten(key + "." + name, value, settings));
+            // Parameters are plain strings. A stray bracket in one must not make the next, perhaps a password, part of
+            // its value.
+            entries(printed, !key.endsWith(".parameters"))
+                    .forEach((name, value) -> flatten(key + "." + name, value, settings));
         } else if (key.matches("memtable\\.configurations\\.[^.]+")) {
             flattenMemtable(key, printed, settings);
-        } else if (isEnclosed(printed, '[', ']') && !key.contains(".parameters.")) {
+        } else if (isEnclosed(printed, '[', ']')) {
             settings.put(key, JSON.valueToTree(items(printed)).toString());
         } else {
             settings.put(key, printed);
@@ -136,14 +139,14 @@ public final class SettingValues {
     private static List<String> items(String list) {
         Optional<JsonNode> json = parseJson(list);
         if (json.isEmpty()) {
-            return split(list, ", ");
+            return split(list, ", ", false);
         }
         List<String> items = new ArrayList<>();
         json.get().forEach(item -> items.add(text(item)));
         return items;
     }
 
-    private static Map<String, String> entries(String map) {
+    private static Map<String, String> entries(String map, boolean isNested) {
         Map<String, String> entries = new TreeMap<>();
         Optional<JsonNode> json = parseJson(map);
         if (json.isPresent()) {
@@ -151,7 +154,7 @@ public final class SettingValues {
                     .filter(entry -> !entry.getValue().isNull())
                     .forEach(entry -> entries.put(entry.getKey(), text(entry.getValue())));
         } else {
-            for (String entry : split(map, ", [\\w.-]+=")) {
+            for (String entry : split(map, ", [\\w.-]+=", isNested)) {
                 String[] parts = entry.split("=", 2);
                 if (parts.length == 2) {
                     entries.put(parts[0], parts[1]);
@@ -162,7 +165,7 @@ public final class SettingValues {
     }
 
     /** Splits the output of Java's {@code toString()} of a collection at the commas outside nested collections. */
-    private static List<String> split(String collection, String boundary) {
+    private static List<String> split(String collection, String boundary, boolean isNested) {
         Matcher next = Pattern.compile(boundary).matcher(collection);
         List<String> parts = new ArrayList<>();
         int end = collection.length() - 1;
@@ -174,7 +177,9 @@ public final class SettingValues {
                 depth++;
             } else if (character == '}' || character == ']') {
                 depth--;
-            } else if (depth == 0 && character == ',' && next.region(i, end).lookingAt()) {
+            } else if ((depth == 0 || !isNested)
+                    && character == ','
+                    && next.region(i, end).lookingAt()) {
                 parts.add(collection.substring(start, i));
                 start = i + 2;
             }

@@ -285,8 +285,7 @@ class PreflightChecksTest {
                         RingMaker.healthy().superusers(),
                         Severity.WARNING,
                         "roles",
-                        "Convoy found no superuser that can log in: it may not read the roles, or the cluster does not"
-                                + " check logins.",
+                        "Convoy found no superuser that can log in: it may not read the roles.",
                         "Name a superuser under 'access.credentials'"),
                 spoiled(
                         "clients are superusers",

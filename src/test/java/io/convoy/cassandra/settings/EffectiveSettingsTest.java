@@ -40,7 +40,7 @@ class EffectiveSettingsTest {
                 "client_encryption_options.enabled=true",
                 "client_encryption_options.keystore=/etc/ssl/node.p12",
                 "client_encryption_options.keystore_password={hunter2}",
-                "authenticator.parameters={ldap.url=ldap://x, bind_pass=hunter2}");
+                "authenticator.parameters={filter=[a, ldap.url=ldap://x, bind_pass=hunter2}");
 
         assertThat(settings.toString()).doesNotContain("hunter2");
         assertThat(settings.portable())
