@@ -60,19 +60,23 @@ final class SettingsVerdict {
                 continue;
             }
             boolean isEqual = wanted.filter(value -> actual.has(key, value)).isPresent();
-            comparison.compare(node, key, wanted, isEqual ? wanted : actual.find(key), isCritical(key));
-            hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key);
+            comparison.compare(node, key, wanted, isEqual ? wanted : actual.find(key), isCritical(key, actual));
+            hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key, actual);
         }
         if (expected.requiresLogin() && !actual.requiresLogin()) {
             open.add(node);
         }
     }
 
-    /** The number of tokens need not match the source's; it is critical where it was ordered. */
-    private boolean isCritical(String key) {
-        return key.equals(SettingKeys.TOKENS)
-                ? step.planned().containsKey(key) || step.chosen().containsKey(key)
-                : SettingKeys.isCritical(key);
+    private boolean isCritical(String key, EffectiveSettings actual) {
+        return switch (key) {
+            // The number of tokens need not match the source's; it is critical where it was ordered.
+            case SettingKeys.TOKENS ->
+                step.planned().containsKey(key) || step.chosen().containsKey(key);
+            // Operators switch hints off on running nodes for a while; a new node that keeps them loses nothing.
+            case "hinted_handoff_enabled" -> !actual.has(key, "true");
+            default -> SettingKeys.isCritical(key);
+        };
     }
 
     boolean hasCriticalDifferences() {

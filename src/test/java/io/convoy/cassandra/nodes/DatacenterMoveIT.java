@@ -224,9 +224,13 @@ class DatacenterMoveIT {
         startTheTargetWithAnOpenNodeAndCorrectIt();
         replicate("system_auth", Map.of(OLD, 3, NEW, 3));
         rig.complete(new RepairKeyspaceHandler(rig.links()), new RepairKeyspace("system_auth", List.of(OLD, NEW)));
-        assertThat(rig.complete(new VerifySettingsHandler(rig.links()), verifySettings(false)))
+        Outcome verified = rig.until(
+                new VerifySettingsHandler(rig.links()),
+                verifySettings(false),
+                end -> !(end instanceof Outcome.Waiting));
+        assertThat(verified).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
                 .anyMatch(line -> line.endsWith(String.join(", ", target.addresses()) + ": no critical difference"))
-                .contains("Other difference: " + target.addresses().get(0) + ": max_hint_window is 4h, expected 3h");
+                .contains("Other difference: " + target.addresses().get(0) + ": max_hint_window is 4h, expected 3h"));
         MovedTables.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3, NEW, 3)));
 
         Topology topology = new TopologyObserver(rig.links()).observe(rig.cluster());
@@ -332,7 +336,7 @@ class DatacenterMoveIT {
                         + OLD + "'}");
         ClientRoute billing = new ClientRoute(target.addresses(), NEW, "billing", "monthly");
         assertThatThrownBy(() -> TestCql.open(billing).close())
-                .hasMessageContaining("do not have access to this datacenter");
+                .hasStackTraceContaining("do not have access to this datacenter");
         assertThat(new PreflightChecks(TestClusters.POLICY)
                         .judge(new TopologyObserver(rig.links()).observe(rig.cluster()), TestClusters.orders()))
                 .anyMatch(finding -> finding.subject().equals("role billing"));

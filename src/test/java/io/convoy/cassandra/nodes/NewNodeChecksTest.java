@@ -65,6 +65,15 @@ class NewNodeChecksTest {
     }
 
     @Test
+    void onlyANodeThatKeepsNoHintsIsCritical() {
+        EffectiveSettings on = secured("hinted_handoff_enabled=true");
+        EffectiveSettings off = secured("hinted_handoff_enabled=false");
+
+        assertThat(verify(on, Map.of(), Optional.of(off))).isInstanceOf(Outcome.Blocked.class);
+        assertThat(verify(off, Map.of(), Optional.of(on))).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
     void anOpenNodeInASecuredClusterIsToBeStoppedAndASecuredOneInAnOpenClusterLocksClientsOut() {
         assertThat(reason(verify(secured(), Map.of(), Optional.of(open())))).startsWith("Stop new-1 now");
         assertThat(reason(verify(open(), Map.of(), Optional.empty()))).contains("expected AllowAllAuthenticator");
