@@ -219,8 +219,9 @@ final class OperatorShell implements AfterEachCallback {
         return installation;
     }
 
-    private void printDiagnosis() {
-        System.err.println("The commands are in " + transcript + ", all files in " + root);
+    private void printDiagnosis() throws IOException {
+        Files.copy(transcript, root.resolve("commands.log"));
+        System.err.println("The failed test's files and its commands.log are in " + root);
         Path log = directory().resolve("convoy.log");
         if (Files.exists(log)) {
             System.err.println(execute("tail -n " + LOG_LINES + " convoy.log").output());

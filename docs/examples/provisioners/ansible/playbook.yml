@@ -1,0 +1,75 @@
+# Installs, starts, stops or wipes the nodes whose orders are in the host variable convoy_order.
+# It also takes the inventory that `convoy orders --write DIR` writes:
+#   ansible-playbook -i DIR/ansible-inventory.json --limit NODE -e verb=provide playbook.yml
+- name: Carry out Convoy's orders
+  hosts: all
+  gather_facts: false
+  vars_files: [site.yml]
+  vars:
+    ansible_pipelining: true
+    service: "{{ services[convoy_order.software] }}"
+  tasks:
+    - name: Refuse an unknown verb
+      ansible.builtin.fail:
+        msg: Pass -e verb=provide, verb=stop or verb=retire.
+      when: verb | default('') not in ['provide', 'stop', 'retire']
+
+    - name: Provide the node
+      when: verb == 'provide'
+      block:
+        # Ansible never evaluates the output of a command as a template, so files and secrets stay as they are.
+        - name: Resolve the secret references
+          ansible.builtin.command:
+            argv: ["{{ playbook_dir }}/../resolve_secrets.py"]
+            stdin: "{{ convoy_order | to_json }}"
+          delegate_to: localhost
+          vars:
+            ansible_become: false
+          register: resolved
+          changed_when: false
+          failed_when: false
+          no_log: true
+
+        - name: Report a secret that cannot be read
+          ansible.builtin.fail:
+            msg: "{{ resolved.stderr }}"
+          when: resolved.rc != 0
+
+        - name: Create the directories
+          ansible.builtin.command:
+            argv: "{{ ['install', '-d', '-o', service.owner, service.config_dir] + service.data_dirs }}"
+          changed_when: false
+
+        - name: Install the order's files
+          ansible.builtin.copy:
+            content: "{{ (resolved.stdout | from_json)[item] }}"
+            dest: "{{ service.config_dir }}/{{ item }}"
+            owner: "{{ service.owner }}"
+            mode: "0600"
+          loop: "{{ convoy_order.files | list }}"
+          diff: false
+
+        - name: Start the server
+          ansible.builtin.command:
+            argv: [sh, -ec, "{{ service.start }}"]
+            chdir: "{{ service.config_dir }}"
+          changed_when: true
+
+    - name: Check that site.yml names this node's data directories
+      ansible.builtin.command:
+        argv: "{{ ['ls', '-d'] + service.data_dirs }}"
+      changed_when: false
+      when: verb == 'retire'
+
+    - name: Stop the server
+      ansible.builtin.command:
+        argv: [sh, -ec, "{{ service.stop }}"]
+      changed_when: true
+      when: verb in ['stop', 'retire']
+
+    # The directories themselves may be mount points.
+    - name: Delete the data
+      ansible.builtin.command:
+        argv: "{{ ['find', '-H'] + service.data_dirs + ['-mindepth', '1', '-delete'] }}"
+      changed_when: true
+      when: verb == 'retire'

@@ -1,0 +1,28 @@
+package io.convoy.manual;
+
+/** The tools that the example provisioners need, and the site files that point them at the test's hosts. */
+final class ExampleTools {
+
+    private ExampleTools() {}
+
+    static void requireSsh(OperatorShell shell) {
+        shell.require("command -v jq && command -v curl && command -v python3", "jq, curl and Python 3");
+        shell.require(
+                "command -v ssh && test -x /usr/sbin/sshd", "Debian's packages openssh-client and openssh-server");
+    }
+
+    static void requireAnsible(OperatorShell shell) {
+        requireSsh(shell);
+        shell.require("command -v ansible-playbook", "Debian's package ansible-core");
+    }
+
+    static void requireOpenTofu(OperatorShell shell) {
+        requireSsh(shell);
+        shell.require("command -v tofu", "OpenTofu on the PATH, for example conda-forge's package opentofu");
+    }
+
+    /** Edits the copy of the examples in the working directory. The service is a script below {@code src/test/manual}. */
+    static void writeSiteFiles(OperatorShell shell, String service) {
+        shell.run("\"$TEST_SCRIPTS/write-sites\" provisioners \"$TEST_SCRIPTS/" + service + "\"");
+    }
+}
