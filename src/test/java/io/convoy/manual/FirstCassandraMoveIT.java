@@ -1,0 +1,135 @@
+package io.convoy.manual;
+
+import static io.convoy.manual.ShopClients.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Follows the Cassandra half of {@code docs/first-migration.md} on stock Cassandra 5.0, while gocql and Python clients work. */
+class FirstCassandraMoveIT {
+
+    private static final List<String> OLD_NODES = List.of("127.72.1.1", "127.72.1.2");
+    private static final List<String> NEW_NODES = List.of("127.72.2.1", "127.72.2.2");
+    private static final String OLD_DATACENTER = "us-east";
+    private static final String NEW_DATACENTER = "europe-west3";
+
+    @RegisterExtension
+    final OperatorShell shell = new OperatorShell("orders");
+
+    @Test
+    void anOperatorMovesASecuredClusterWithOnlyTheManual() throws IOException {
+        ExampleTools.requireAnsible(shell);
+        ExampleTools.requireOpenTofu(shell);
+        ShopClients.build(shell);
+        List<String> acknowledged = new ArrayList<>(startOldCluster());
+        ShopClients oldClients = ShopClients.start(shell, OLD_NODES.get(0), OLD_DATACENTER);
+        shell.replace("10.2.", "127.72.");
+        shell.replace(
+                "/var/lib/cassandra", host("${node.address}").resolve("data").toString());
+        Walkthrough page = shell.follow("docs/first-migration.md", "Before you start", "Cassandra");
+        RunObserver run = new RunObserver(shell, "orders");
+
+        page.runThrough("cp -r");
+        ExampleTools.writeSiteFiles(shell, "cassandra/service");
+        page.runThrough("convoy import --discover");
+        assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
+        page.runThrough("convoy wave start");
+
+        run.awaitStep("-cutover");
+        assertThat(page.runThrough("convoy today")).contains("orders");
+        assertNewNodesRunTheWrittenFiles();
+        assertToolsAcceptTheWrittenVariables();
+        page.runUpTo("convoy answer");
+        oldClients.awaitMoreWrites();
+        ShopClients newClients = ShopClients.start(shell, NEW_NODES.get(0), NEW_DATACENTER);
+        oldClients.stop();
+        page.runThrough("convoy answer");
+
+        String pointOfNoReturn = run.awaitStep("-point-of-no-return");
+        assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
+        shell.replace("290-point-of-no-return", pointOfNoReturn);
+        assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
+
+        assertThat(page.runThrough("convoy status")).contains(NEW_DATACENTER).doesNotContain(OLD_DATACENTER);
+        page.runToEnd();
+        newClients.awaitMoreWrites();
+        newClients.stop();
+        for (ShopClients clients : List.of(oldClients, newClients)) {
+            assertThat(clients.problems()).isEmpty();
+            acknowledged.addAll(clients.acknowledgedIds());
+        }
+        assertOldNodesAreGone();
+        assertNewNodesHave(acknowledged);
+        assertLoginsAreAsBefore();
+        assertThat(shell.execute(
+                        "grep -rlE '(admin|jmx|convoy)-secret' convoy.log changeplans new-nodes provisioners/state "
+                                + "orders-evidence.html"))
+                .as("files that hold a password")
+                .isEqualTo(new OperatorShell.Result(1, ""));
+    }
+
+    /** Returns the ids of the rows that the cluster has before any client starts. */
+    private List<String> startOldCluster() {
+        shell.run("JAVA_HOME='" + System.getProperty("java.home") + "' \"$TEST_SCRIPTS/cassandra/start-old-cluster\" "
+                + String.join(" ", OLD_NODES));
+        List<String> ids = shell.run(SHOP + "create " + OLD_NODES.get(0) + " " + OLD_DATACENTER)
+                .lines()
+                .filter(line -> line.startsWith("old-"))
+                .toList();
+        assertThat(ids).isNotEmpty();
+        return ids;
+    }
+
+    private void assertNewNodesRunTheWrittenFiles() {
+        for (int i = 0; i < NEW_NODES.size(); i++) {
+            Path written = shell.directory().resolve("new-nodes/orders-eu-" + (i + 1));
+            for (String file : List.of("cassandra.yaml", "cassandra-rackdc.properties")) {
+                assertThat(host(NEW_NODES.get(i)).resolve("conf").resolve(file))
+                        .hasSameTextualContentAs(written.resolve(file));
+            }
+        }
+    }
+
+    private void assertToolsAcceptTheWrittenVariables() {
+        assertThat(shell.run("LC_ALL=C.UTF-8 ansible-playbook -i new-nodes/ansible-inventory.json --limit orders-eu-1"
+                        + " --check -e verb=stop provisioners/ansible/playbook.yml"))
+                .containsPattern("orders-eu-1 +: .*unreachable=0 +failed=0");
+        assertThat(shell.run("cd provisioners/opentofu && tofu init -no-color"
+                        + " && tofu plan -no-color -var-file=../../new-nodes/convoy.auto.tfvars.json"))
+                .contains(NEW_NODES)
+                .contains("4 to add");
+    }
+
+    private void assertOldNodesAreGone() {
+        for (String node : OLD_NODES) {
+            assertThat(shell.pidDirectory().resolve(node)).doesNotExist();
+            assertThat(host(node).resolve("data")).isEmptyDirectory();
+        }
+    }
+
+    private void assertNewNodesHave(List<String> ids) {
+        List<String> rows = ids.stream().map(id -> id + "=item of " + id).toList();
+        for (String node : NEW_NODES) {
+            String target = node + " " + NEW_DATACENTER;
+            assertThat(shell.run(SHOP + "dump " + target).lines()).containsExactlyInAnyOrderElementsOf(rows);
+            assertThat(shell.run(SHOP + "tokens " + target)).isEqualToIgnoringNewLines("16");
+        }
+    }
+
+    private void assertLoginsAreAsBefore() {
+        for (String node : NEW_NODES) {
+            String login = SHOP + "login " + node + " " + NEW_DATACENTER;
+            assertThat(shell.run(login, 1)).contains("requires authentication");
+            assertThat(shell.run(login + " billing")).contains("item of old-0");
+        }
+    }
+
+    private Path host(String address) {
+        return shell.root().resolve("hosts").resolve(address);
+    }
+}

@@ -1,0 +1,97 @@
+package io.convoy.manual;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A gocql client and a Python client that write and read in one datacenter until they are stopped. */
+final class ShopClients {
+
+    /** Debian's Python has the driver. */
+    static final String SHOP = "\"$TEST_SCRIPTS/cassandra/shop.py\" ";
+
+    private static final List<String> DRIVERS = List.of("gocql", "python");
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final OperatorShell shell;
+    private final String datacenter;
+
+    private ShopClients(OperatorShell shell, String datacenter) {
+        this.shell = shell;
+        this.datacenter = datacenter;
+    }
+
+    static void build(OperatorShell shell) {
+        shell.require("/usr/bin/python3 -c 'import cassandra.cluster'", "Debian's package python3-cassandra");
+        shell.require("go version", "Go 1.19 or later");
+        shell.run(
+                "cd \"$TEST_SCRIPTS/cassandra/gocql\" && CGO_ENABLED=0 go build -buildvcs=false -o \"$TEST_ROOT/gocql\"");
+    }
+
+    /** Returns when the cluster has acknowledged a write of each client. */
+    static ShopClients start(OperatorShell shell, String contactPoint, String datacenter) {
+        ShopClients clients = new ShopClients(shell, datacenter);
+        clients.launch("gocql", "\"$TEST_ROOT/gocql\" " + contactPoint);
+        clients.launch("python", SHOP + "write " + contactPoint);
+        clients.awaitMoreWrites();
+        return clients;
+    }
+
+    private void launch(String driver, String command) {
+        shell.save(file(driver, "ledger").toString(), "");
+        shell.run("%s %s '%s' > '%s' 2>&1 & echo $! > '%s'"
+                .formatted(command, datacenter, file(driver, "ledger"), file(driver, "log"), pidFile(driver)));
+    }
+
+    /** Waits until the cluster has acknowledged another write of each client. */
+    void awaitMoreWrites() {
+        for (String driver : DRIVERS) {
+            Path ledger = file(driver, "ledger");
+            long before = ledger.toFile().length();
+            await("a write in " + ledger).atMost(PATIENCE).until(() -> Files.size(ledger) > before);
+        }
+    }
+
+    void stop() throws IOException {
+        for (String driver : DRIVERS) {
+            ProcessHandle client = ProcessHandle.of(
+                            Long.parseLong(Files.readString(pidFile(driver)).strip()))
+                    .orElseThrow(() -> new AssertionError("The client ended early; see " + file(driver, "log")));
+            client.destroy();
+            // A process that has ended has no command, even if no parent has collected it yet.
+            await().atMost(PATIENCE).until(() -> client.info().command().isEmpty());
+        }
+    }
+
+    List<String> acknowledgedIds() throws IOException {
+        return linesOf("ledger");
+    }
+
+    /** Returns the requests that failed and the reads that missed a row. */
+    List<String> problems() throws IOException {
+        return linesOf("log").stream()
+                .filter(line -> line.contains("FAILED") || line.contains("MISSING"))
+                .toList();
+    }
+
+    private List<String> linesOf(String extension) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String driver : DRIVERS) {
+            lines.addAll(Files.readAllLines(file(driver, extension)));
+        }
+        return lines;
+    }
+
+    private Path file(String driver, String extension) {
+        return shell.root().resolve(driver + "-" + datacenter + "." + extension);
+    }
+
+    private Path pidFile(String driver) {
+        return shell.pidDirectory().resolve(driver + "-" + datacenter);
+    }
+}

@@ -1,0 +1,70 @@
+// Command gocql writes and reads until SIGTERM, and appends each acknowledged id to a ledger.
+//
+// Usage: gocql ADDRESS DATACENTER LEDGER
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"math/rand"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"github.com/gocql/gocql"
+)
+
+// oldRows is the number of rows that shop.py wrote before the move.
+const oldRows = 500
+
+func main() {
+	address, datacenter, ledgerPath := os.Args[1], os.Args[2], os.Args[3]
+	running, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
+	defer stop()
+
+	cluster := gocql.NewCluster(address)
+	cluster.Authenticator = gocql.PasswordAuthenticator{Username: "shop", Password: "shop-secret"}
+	cluster.Consistency = gocql.LocalQuorum
+	cluster.PoolConfig.HostSelectionPolicy = gocql.TokenAwareHostPolicy(gocql.DCAwareRoundRobinPolicy(datacenter))
+	cluster.HostFilter = gocql.DataCentreHostFilter(datacenter)
+	cluster.Timeout, cluster.ConnectTimeout = 30*time.Second, 30*time.Second
+	session, err := cluster.CreateSession()
+	if err != nil {
+		log.Fatal("FAILED ", err)
+	}
+	defer session.Close()
+
+	ledger, err := os.OpenFile(ledgerPath, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+	if err != nil {
+		log.Fatal("FAILED ", err)
+	}
+	defer ledger.Close()
+
+	for running.Err() == nil {
+		if err := writeAndRead(session, ledger); err != nil {
+			fmt.Println("FAILED", err)
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
+func writeAndRead(session *gocql.Session, ledger *os.File) error {
+	key := "gocql-" + gocql.TimeUUID().String()
+	if err := session.Query("INSERT INTO shop.orders (id, item) VALUES (?, ?)", key, "item of "+key).Exec(); err != nil {
+		return err
+	}
+	if _, err := fmt.Fprintln(ledger, key); err != nil {
+		return err
+	}
+	var item string
+	oldKey := fmt.Sprintf("old-%d", rand.Intn(oldRows))
+	err := session.Query("SELECT item FROM shop.orders WHERE id = ?", oldKey).Scan(&item)
+	if errors.Is(err, gocql.ErrNotFound) {
+		fmt.Println("MISSING", oldKey)
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,115 @@
+#!/usr/bin/python3
+"""The application's side of the cluster, with the DataStax Python driver.
+
+shop.py create ADDRESS DATACENTER          creates the schema, the roles and the rows from before the move
+shop.py write ADDRESS DATACENTER LEDGER    writes and reads until SIGTERM, and appends each acknowledged id to LEDGER
+shop.py dump ADDRESS DATACENTER            prints every row, read through that one node
+shop.py tokens ADDRESS DATACENTER          prints how many tokens the node has
+shop.py login ADDRESS DATACENTER [ROLE]    reads a row as the role, or without a login
+"""
+
+import signal
+import sys
+import threading
+import time
+import uuid
+
+from cassandra import ConsistencyLevel
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import EXEC_PROFILE_DEFAULT, Cluster, ExecutionProfile, NoHostAvailable
+from cassandra.policies import DCAwareRoundRobinPolicy, TokenAwarePolicy, WhiteListRoundRobinPolicy
+
+PASSWORDS = {"cassandra": "cassandra", "admin": "admin-secret", "shop": "shop-secret", "billing": "billing-secret"}
+INSERT = "INSERT INTO shop.orders (id, item) VALUES (?, ?)"
+OLD_ROWS = 500
+
+
+def connect(address, role, policy, level=ConsistencyLevel.LOCAL_QUORUM):
+    profile = ExecutionProfile(load_balancing_policy=policy, consistency_level=level, request_timeout=30)
+    login = PlainTextAuthProvider(role, PASSWORDS[role]) if role else None
+    cluster = Cluster(
+        [address],
+        auth_provider=login,
+        execution_profiles={EXEC_PROFILE_DEFAULT: profile},
+        protocol_version=4,
+        connect_timeout=30,
+        control_connection_timeout=30,
+    )
+    return cluster.connect()
+
+
+def local_policy(datacenter):
+    return TokenAwarePolicy(DCAwareRoundRobinPolicy(local_dc=datacenter))
+
+
+def connect_to_new_cluster(address, datacenter):
+    """Waits until the cluster has created its default role."""
+    deadline = time.monotonic() + 120
+    while True:
+        try:
+            return connect(address, "cassandra", local_policy(datacenter))
+        except NoHostAvailable:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.5)
+
+
+def create(address, datacenter):
+    session = connect_to_new_cluster(address, datacenter)
+    replication = f"{{'class': 'NetworkTopologyStrategy', '{datacenter}': 2}}"
+    local_access = f"ACCESS TO DATACENTERS {{'{datacenter}'}}"
+    for statement in (
+        f"CREATE KEYSPACE shop WITH replication = {replication}",
+        "CREATE TABLE shop.orders (id text PRIMARY KEY, item text)",
+        f"CREATE ROLE admin WITH LOGIN = true AND SUPERUSER = true AND PASSWORD = '{PASSWORDS['admin']}'",
+        f"CREATE ROLE shop WITH LOGIN = true AND PASSWORD = '{PASSWORDS['shop']}'",
+        f"CREATE ROLE billing WITH LOGIN = true AND PASSWORD = '{PASSWORDS['billing']}' AND {local_access}",
+        "GRANT SELECT ON KEYSPACE shop TO shop",
+        "GRANT MODIFY ON KEYSPACE shop TO shop",
+        "GRANT SELECT ON KEYSPACE shop TO billing",
+    ):
+        session.execute(statement)
+    insert = session.prepare(INSERT)
+    for key in (f"old-{number}" for number in range(OLD_ROWS)):
+        session.execute(insert, (key, f"item of {key}"))
+        print(key)
+
+
+def write(address, datacenter, ledger_path):
+    stopping = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: stopping.set())
+    session = connect(address, "shop", local_policy(datacenter))
+    insert = session.prepare(INSERT)
+    select = session.prepare("SELECT item FROM shop.orders WHERE id = ?")
+    with open(ledger_path, "a", buffering=1) as ledger:
+        while not stopping.wait(0.1):
+            key = f"python-{uuid.uuid4()}"
+            old_key = f"old-{uuid.uuid4().int % OLD_ROWS}"
+            try:
+                session.execute(insert, (key, f"item of {key}"))
+                print(key, file=ledger)
+                if session.execute(select, (old_key,)).one() is None:
+                    print("MISSING", old_key, flush=True)
+            except Exception as error:  # noqa: BLE001 - The test judges every kind of failure.
+                print("FAILED", repr(error), flush=True)
+    session.cluster.shutdown()
+
+
+def dump(address, _datacenter):
+    session = connect(address, "shop", WhiteListRoundRobinPolicy([address]), ConsistencyLevel.LOCAL_ONE)
+    for row in session.execute("SELECT id, item FROM shop.orders"):
+        print(f"{row.id}={row.item}")
+
+
+def tokens(address, _datacenter):
+    session = connect(address, "shop", WhiteListRoundRobinPolicy([address]))
+    print(len(session.execute("SELECT tokens FROM system.local").one().tokens))
+
+
+def login(address, datacenter, role=None):
+    session = connect(address, role, local_policy(datacenter))
+    print(session.execute("SELECT item FROM shop.orders WHERE id = 'old-0'").one().item)
+
+
+if __name__ == "__main__":
+    {"create": create, "write": write, "dump": dump, "tokens": tokens, "login": login}[sys.argv[1]](*sys.argv[2:])
