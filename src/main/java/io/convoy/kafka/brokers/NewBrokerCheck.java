@@ -39,7 +39,7 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
                 .findFirst()
                 .map(first -> Outcome.waiting(
                         missing.size() + " of " + brokers.size() + " brokers have not joined yet, " + first.node()
-                                + " (" + first.id() + ") among them",
+                                + " (" + first.id() + ") among them. If it runs, check its id and its listeners",
                         SOON));
     }
 

@@ -235,7 +235,7 @@ class NewBrokerSettingsIT {
         TestLab.lab().kafka(CLUSTER, List.of(order)).start();
     }
 
-    /** Most records are 30 days old, and in segments of their own, which a retention of 7 days deletes. */
+    /** Most records are 30 days old, which is beyond Kafka's default retention of 7 days. */
     private static void writeRecords() throws Exception {
         Map<String, Object> client = Map.of("bootstrap.servers", OLD.toString());
         long now = System.currentTimeMillis();

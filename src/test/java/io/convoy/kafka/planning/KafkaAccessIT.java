@@ -142,6 +142,11 @@ class KafkaAccessIT {
                 new JoinBrokersHandler(rig.links()),
                 new JoinBrokers(join.datacenter(), join.brokers().subList(0, 1), join.settings()),
                 Outcome.Blocked.class::isInstance);
+        // Its certificate is that of the old broker, so the other tests must not be sent to it.
+        steps.discard(provision, first);
+        await().atMost(Duration.ofMinutes(3))
+                .ignoreExceptions()
+                .until(() -> rig.links().to(rig.cluster()).brokers().ids().size() == 1);
 
         assertThat(outcome.toString())
                 .contains("dc-to-1: listener PLAIN is not set, expected SASL_PLAINTEXT")

@@ -1,0 +1,57 @@
+package io.convoy.kafka.brokers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.model.BrokerFile;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.PaymentsView;
+import io.convoy.plan.model.PlannedBroker;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class NewBrokerCheckTest {
+
+    private static final BrokerFile OLD =
+            new BrokerFile(Map.of("log.dirs", "/data", "log.retention.hours", "8760"), Set.of());
+    private static final BrokerFile NEW =
+            new BrokerFile(Map.of("log.dirs", "/data", "log.retention.hours", "24"), Set.of());
+    private static final Map<String, String> CHOSEN = Map.of("log.retention.hours", "24");
+
+    @Test
+    void aChoiceCountsOnlyIfTheApprovedPlanHasIt() {
+        Cluster cluster = KafkaRig.withChoices((KafkaCluster) PaymentsView.cluster(), Optional.empty(), CHOSEN);
+
+        assertThat(compare(cluster, Map.of(), NEW)).isInstanceOf(Outcome.Blocked.class);
+        assertThat(compare(cluster, CHOSEN, NEW))
+                .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+                        .contains("Chosen in target.settings: log.retention.hours is 24"));
+    }
+
+    @Test
+    void dedicatedControllersAreReportedAsNotChecked() {
+        assertThat(compare(PaymentsView.withControllersApart().nodes().cluster(), Map.of(), OLD))
+                .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+                        .anyMatch(line -> line.startsWith("Not checked on new-c: all settings")));
+    }
+
+    @Test
+    void nothingPassesWithoutAnOldBrokerToCompareWith() {
+        assertThat(check(Map.of()).compare(PaymentsView.cluster(), "id", Map.of(), Map.of(new BrokerId(4), OLD)))
+                .isInstanceOf(Outcome.Blocked.class);
+    }
+
+    private static Outcome compare(Cluster cluster, Map<String, String> planned, BrokerFile fresh) {
+        return check(planned).compare(cluster, "id", Map.of(new BrokerId(1), OLD), Map.of(new BrokerId(4), fresh));
+    }
+
+    private static NewBrokerCheck check(Map<String, String> planned) {
+        return new NewBrokerCheck("dc_new", List.of(new PlannedBroker(4, "dc-new-1", Optional.empty())), planned);
+    }
+}
