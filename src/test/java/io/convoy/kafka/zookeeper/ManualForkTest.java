@@ -9,6 +9,7 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepMemory;
+import io.convoy.execution.store.JsonMemory;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnusedConnections;
 import io.convoy.kafka.model.PaymentsView;
@@ -114,6 +115,16 @@ class ManualForkTest {
                 .contains(
                         "tickTime=2000", "dataDir=", "standaloneEnabled=false", "4lw.commands.whitelist=conf,mntr,srvr")
                 .doesNotContain("peerType", "node.id");
+    }
+
+    @Test
+    void continuesWithTheMemoryOfAnEarlierRelease() {
+        memory = new JsonMemory(Optional.of("{\"servers\":[4]}"))
+                .as(Restarted.class)
+                .orElseThrow();
+
+        assertThat(advance(0)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(memory.known()).contains(new Restarted(Set.of(4), Optional.empty(), Optional.of(START)));
     }
 
     private static String instructions(Outcome outcome) {
