@@ -1,0 +1,195 @@
+package io.convoy.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Follows the Kafka half of {@code docs/first-migration.md} on stock Kafka 2.8 and ZooKeeper 3.5, while Java and librdkafka clients
+ * work. The test is the operator: it starts and stops what Convoy asks for, and makes two mistakes that Convoy must notice.
+ */
+class FirstKafkaMoveIT {
+
+    private static final String OLD_ZOOKEEPER = "127.73.9.1";
+    private static final List<String> OLD_BROKERS = List.of("127.73.1.1", "127.73.1.2");
+    private static final List<String> NEW_BROKERS = List.of("127.73.2.1", "127.73.2.2");
+    private static final List<String> NEW_ZOOKEEPERS = List.of("127.73.3.1", "127.73.3.2", "127.73.3.3");
+    private static final Pattern POINT_OF_NO_RETURN = Pattern.compile("(\\d+-point-of-no-return)");
+    private static final Pattern FORK_FILE = Pattern.compile("DIR/(\\S+/zoo\\.cfg)");
+
+    @RegisterExtension
+    final OperatorShell shell = new OperatorShell("clicks");
+
+    private final Explanations explanations = new Explanations(shell, "clicks");
+    private final KafkaHosts hosts = new KafkaHosts(shell);
+
+    @Test
+    void anOperatorMovesASecuredClusterOffASharedZooKeeperWithOnlyTheManual() throws Exception {
+        shell.require("/usr/bin/python3 -c 'import confluent_kafka'", "python3-confluent-kafka");
+        shell.run("\"$TEST_SCRIPTS/kafka/start-old-cluster\" " + OLD_ZOOKEEPER + " " + String.join(" ", OLD_BROKERS));
+        List<String> oldRecords = ClicksData.create(OLD_BROKERS);
+        ClicksClients oldClients = ClicksClients.start(shell, OLD_BROKERS, 1);
+        shell.replace("10.9.", "127.73.");
+        shell.replace("/srv", shell.root().resolve("hosts").toString());
+        Walkthrough page = shell.follow("docs/first-migration.md", "Before you start", "Kafka");
+
+        try (OtherTenant tenant = OtherTenant.moveInto(OLD_ZOOKEEPER)) {
+            planAndStart(page);
+            startNewZooKeeperServers(page);
+            startNewBrokers(page);
+            ClicksClients newClients = moveClients(page, oldClients);
+            passThePointOfNoReturn(page);
+            retireOldBrokers(page);
+            forkZooKeeper(page);
+
+            assertThat(page.runThrough("convoy watch")).contains("SUCCEEDED");
+            assertInventoryDescribesTheNewSide(page);
+            page.runToEnd();
+            tenant.assertUntouched();
+            for (String server : NEW_ZOOKEEPERS) {
+                OtherTenant.assertAbsentFrom(server);
+            }
+
+            hosts.stop("old-zookeeper");
+            ClicksData.createTopic(NEW_BROKERS, "after-the-move");
+            newClients.awaitMoreWrites();
+            newClients.stopWhenConsumed(oldClients);
+            assertNothingIsLost(oldRecords, List.of(oldClients, newClients));
+        }
+        assertThat(shell.run(dump("audit", "guest"), 1)).contains("TOPIC_AUTHORIZATION_FAILED");
+        assertNoSecretIn("convoy.log changeplans clicks-evidence.html");
+    }
+
+    private void planAndStart(Walkthrough page) {
+        page.runThrough("convoy import --discover");
+        assertThat(shell.run("cat clicks.yaml")).contains(OLD_BROKERS).contains(OLD_ZOOKEEPER + ":12181", "/clicks");
+        assertThat(page.runThrough("cat new-nodes")).contains("log.retention.hours=8760", "CLIENT://127.73.2.1:19094");
+        assertNoSecretIn("new-nodes");
+        page.runThrough("convoy wave start");
+    }
+
+    private void startNewZooKeeperServers(Walkthrough page) {
+        explanations.awaitText("Start zookeeper 3.5.9");
+        assertThat(page.runThrough("convoy today")).contains(NEW_ZOOKEEPERS).contains("12181", "zoo.cfg", "myid");
+        for (String server : List.of("zookeeper-2", "zookeeper-3", "zookeeper-4")) {
+            hosts.install(server, server + "/zoo.cfg", "zoo.cfg");
+            hosts.install(server, server + "/myid", "zookeeper/myid");
+            hosts.start(server);
+        }
+    }
+
+    /** The second broker lacks the retention at first, with which it would delete the old records. */
+    private void startNewBrokers(Walkthrough page) {
+        explanations.awaitText("Start kafka 2.8.2");
+        assertThat(page.runThrough("convoy explain")).contains(NEW_BROKERS).contains("19094", "server.properties");
+        hosts.install("clicks-eu-1", "clicks-eu-1/server.properties", "server.properties");
+        hosts.install("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
+        shell.run("sed -i '/^log.retention.hours=/d' \"$TEST_ROOT/hosts/clicks-eu-2/server.properties\"");
+        hosts.start("clicks-eu-1");
+        hosts.start("clicks-eu-2");
+
+        assertThat(explanations.awaitText("log.retention"))
+                .contains("clicks-eu-2")
+                .doesNotContain("clicks-eu-1");
+        assertThat(shell.run("ls \"$TEST_ROOT\"/hosts/clicks-eu-?/kafka")).doesNotContain("audit-", "clicks-0");
+        hosts.stop("clicks-eu-2");
+        hosts.install("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
+        hosts.start("clicks-eu-2");
+    }
+
+    private ClicksClients moveClients(Walkthrough page, ClicksClients oldClients) {
+        explanations.awaitText("of group reports");
+        assertThat(page.runThrough("convoy explain")).contains("of group reports");
+        oldClients.awaitMoreWrites();
+        oldClients.stop();
+        ClicksClients newClients = ClicksClients.start(shell, NEW_BROKERS, 2);
+        page.runThrough("convoy answer");
+        return newClients;
+    }
+
+    private void passThePointOfNoReturn(Walkthrough page) {
+        String step = find(POINT_OF_NO_RETURN, explanations.awaitText("-point-of-no-return"));
+        assertThat(page.runThrough("convoy explain")).contains(step);
+        shell.replace("080-point-of-no-return", step);
+        page.runThrough("convoy answer");
+    }
+
+    private void retireOldBrokers(Walkthrough page) {
+        List<String> brokers = List.of("clicks-us-1", "clicks-us-2");
+        explanations.awaitText("Stop kafka on");
+        assertThat(page.runThrough("convoy explain")).contains(brokers).contains("19094");
+        brokers.forEach(hosts::stop);
+        explanations.awaitText("delete its data");
+        brokers.forEach(hosts::wipe);
+        page.runThrough("convoy answer");
+    }
+
+    /** One server comes back with its old file at first. */
+    private void forkZooKeeper(Walkthrough page) {
+        explanations.awaitText("Stop zookeeper-4");
+        assertThat(page.runThrough("convoy explain")).contains("zookeeper-4", "keep its data");
+        hosts.stop("zookeeper-4");
+        explanations.awaitText("Stop zookeeper-3");
+        hosts.stop("zookeeper-3");
+
+        installForkFile("zookeeper-3", explanations.awaitText("Start zookeeper-3"));
+        hosts.start("zookeeper-3");
+        installForkFile("zookeeper-2", explanations.awaitText("Restart zookeeper-2"));
+        hosts.stop("zookeeper-2");
+        hosts.start("zookeeper-2");
+
+        explanations.awaitText("Start zookeeper-4");
+        hosts.start("zookeeper-4");
+        installForkFile("zookeeper-4", explanations.awaitText("zookeeper-4 came back with the old"));
+        hosts.stop("zookeeper-4");
+        hosts.start("zookeeper-4");
+    }
+
+    /** Installs the file that Convoy's instruction names. */
+    private void installForkFile(String server, String instruction) {
+        hosts.install(server, find(FORK_FILE, instruction), "zoo.cfg");
+    }
+
+    private static String find(Pattern pattern, String text) {
+        return pattern.matcher(text).results().findFirst().orElseThrow().group(1);
+    }
+
+    private void assertInventoryDescribesTheNewSide(Walkthrough page) {
+        assertThat(page.runThrough("convoy status"))
+                .contains("gcp/europe-west3")
+                .containsPattern("clicks-eu-1 .* RUNNING")
+                .containsPattern("clicks-eu-2 .* RUNNING");
+        assertThat(shell.run("curl --silent --fail \"$CONVOY_URL/api/v1/clusters/clicks\""))
+                .contains(NEW_BROKERS)
+                .contains(NEW_ZOOKEEPERS)
+                .doesNotContain(OLD_BROKERS)
+                .doesNotContain(OLD_ZOOKEEPER);
+    }
+
+    private void assertNothingIsLost(List<String> oldRecords, List<ClicksClients> clients) {
+        List<String> acknowledged = new ArrayList<>();
+        for (ClicksClients generation : clients) {
+            assertThat(generation.errors()).isEmpty();
+            acknowledged.addAll(generation.acknowledged());
+        }
+        assertThat(shell.run(dump("clicks", "web")).lines().sorted().toList())
+                .as("each acknowledged record, once")
+                .isEqualTo(acknowledged.stream().sorted().toList());
+        assertThat(shell.run(dump("audit", "web")).lines().toList()).isEqualTo(oldRecords);
+    }
+
+    private static String dump(String topic, String user) {
+        return "\"$TEST_SCRIPTS/kafka/clicks.py\" dump " + ClicksData.bootstrapServers(NEW_BROKERS) + " " + topic + " "
+                + user;
+    }
+
+    private void assertNoSecretIn(String files) {
+        assertThat(shell.execute("grep -rlE '(broker|convoy|web)-secret' " + files))
+                .as("files that hold a password")
+                .isEqualTo(new OperatorShell.Result(1, ""));
+    }
+}
