@@ -18,13 +18,12 @@ class FirstKafkaMoveIT {
     private static final List<String> OLD_BROKERS = List.of("127.73.1.1", "127.73.1.2");
     private static final List<String> NEW_BROKERS = List.of("127.73.2.1", "127.73.2.2");
     private static final List<String> NEW_ZOOKEEPERS = List.of("127.73.3.1", "127.73.3.2", "127.73.3.3");
-    private static final Pattern POINT_OF_NO_RETURN = Pattern.compile("(\\d+-point-of-no-return)");
     private static final Pattern FORK_FILE = Pattern.compile("DIR/(\\S+/zoo\\.cfg)");
 
     @RegisterExtension
     final OperatorShell shell = new OperatorShell("clicks");
 
-    private final Explanations explanations = new Explanations(shell, "clicks");
+    private final RunObserver run = new RunObserver(shell, "clicks");
     private final KafkaHosts hosts = new KafkaHosts(shell);
 
     @Test
@@ -73,7 +72,7 @@ class FirstKafkaMoveIT {
     }
 
     private void startNewZooKeeperServers(Walkthrough page) {
-        explanations.awaitText("Start zookeeper 3.5.9");
+        run.awaitExplanation("Start zookeeper 3.5.9");
         assertThat(page.runThrough("convoy today")).contains(NEW_ZOOKEEPERS).contains("12181", "zoo.cfg", "myid");
         for (String server : List.of("zookeeper-2", "zookeeper-3", "zookeeper-4")) {
             hosts.install(server, server + "/zoo.cfg", "zoo.cfg");
@@ -84,7 +83,7 @@ class FirstKafkaMoveIT {
 
     /** The second broker lacks the retention at first, with which it would delete the old records. */
     private void startNewBrokers(Walkthrough page) {
-        explanations.awaitText("Start kafka 2.8.2");
+        run.awaitExplanation("Start kafka 2.8.2");
         assertThat(page.runThrough("convoy explain")).contains(NEW_BROKERS).contains("19094", "server.properties");
         hosts.install("clicks-eu-1", "clicks-eu-1/server.properties", "server.properties");
         hosts.install("clicks-eu-2", "clicks-eu-2/server.properties", "server.properties");
@@ -92,7 +91,7 @@ class FirstKafkaMoveIT {
         hosts.start("clicks-eu-1");
         hosts.start("clicks-eu-2");
 
-        assertThat(explanations.awaitText("log.retention"))
+        assertThat(run.awaitExplanation("log.retention"))
                 .contains("clicks-eu-2")
                 .doesNotContain("clicks-eu-1");
         assertThat(shell.run("ls \"$TEST_ROOT\"/hosts/clicks-eu-?/kafka")).doesNotContain("audit-", "clicks-0");
@@ -102,7 +101,7 @@ class FirstKafkaMoveIT {
     }
 
     private ClicksClients moveClients(Walkthrough page, ClicksClients oldClients) {
-        explanations.awaitText("of group reports");
+        run.awaitExplanation("of group reports");
         assertThat(page.runThrough("convoy explain")).contains("of group reports");
         oldClients.awaitMoreWrites();
         oldClients.stop();
@@ -112,7 +111,7 @@ class FirstKafkaMoveIT {
     }
 
     private void passThePointOfNoReturn(Walkthrough page) {
-        String step = find(POINT_OF_NO_RETURN, explanations.awaitText("-point-of-no-return"));
+        String step = run.awaitStep("-point-of-no-return");
         assertThat(page.runThrough("convoy explain")).contains(step);
         shell.replace("080-point-of-no-return", step);
         page.runThrough("convoy answer");
@@ -120,42 +119,46 @@ class FirstKafkaMoveIT {
 
     private void retireOldBrokers(Walkthrough page) {
         List<String> brokers = List.of("clicks-us-1", "clicks-us-2");
-        explanations.awaitText("Stop kafka on");
+        run.awaitExplanation("Stop kafka on");
         assertThat(page.runThrough("convoy explain")).contains(brokers).contains("19094");
         brokers.forEach(hosts::stop);
-        explanations.awaitText("delete its data");
+        run.awaitExplanation("delete its data");
         brokers.forEach(hosts::wipe);
         page.runThrough("convoy answer");
     }
 
     /** One server comes back with its old file at first. */
     private void forkZooKeeper(Walkthrough page) {
-        explanations.awaitText("Stop zookeeper-4");
+        run.awaitExplanation("Stop zookeeper-4");
         assertThat(page.runThrough("convoy explain")).contains("zookeeper-4", "keep its data");
         hosts.stop("zookeeper-4");
-        explanations.awaitText("Stop zookeeper-3");
+        run.awaitExplanation("Stop zookeeper-3");
         hosts.stop("zookeeper-3");
 
-        installForkFile("zookeeper-3", explanations.awaitText("Start zookeeper-3"));
+        installForkFile("zookeeper-3", run.awaitExplanation("Start zookeeper-3"));
         hosts.start("zookeeper-3");
-        installForkFile("zookeeper-2", explanations.awaitText("Restart zookeeper-2"));
+        installForkFile("zookeeper-2", run.awaitExplanation("Restart zookeeper-2"));
         hosts.stop("zookeeper-2");
         hosts.start("zookeeper-2");
 
-        explanations.awaitText("Start zookeeper-4");
+        run.awaitExplanation("Start zookeeper-4");
         hosts.start("zookeeper-4");
-        installForkFile("zookeeper-4", explanations.awaitText("zookeeper-4 came back with the old"));
+        installForkFile("zookeeper-4", run.awaitExplanation("zookeeper-4 came back with the old"));
         hosts.stop("zookeeper-4");
         hosts.start("zookeeper-4");
     }
 
     /** Installs the file that Convoy's instruction names. */
     private void installForkFile(String server, String instruction) {
-        hosts.install(server, find(FORK_FILE, instruction), "zoo.cfg");
-    }
-
-    private static String find(Pattern pattern, String text) {
-        return pattern.matcher(text).results().findFirst().orElseThrow().group(1);
+        hosts.install(
+                server,
+                FORK_FILE
+                        .matcher(instruction)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1),
+                "zoo.cfg");
     }
 
     private void assertInventoryDescribesTheNewSide(Walkthrough page) {

@@ -17,11 +17,11 @@ final class RunObserver {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> STANDING = Set.of("SUCCEEDED", "ROLLED_BACK", "NEEDS_ATTENTION", "PAUSED");
 
-    private final String runsUrl;
+    private final String apiUrl;
     private final String cluster;
 
     RunObserver(OperatorShell shell, String cluster) {
-        this.runsUrl = shell.localize("http://127.0.0.1:8080/api/v1/runs");
+        this.apiUrl = shell.localize("http://127.0.0.1:8080/api/v1");
         this.cluster = cluster;
     }
 
@@ -34,12 +34,31 @@ final class RunObserver {
                 .orElseThrow();
     }
 
+    /** Returns what {@code convoy explain} would print, once it contains the text. Fails at once if the run stops before. */
+    String awaitExplanation(String text) {
+        return await("an explanation with '" + text + "'")
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(500))
+                .until(this::explain, explanation -> explanation.contains(text));
+    }
+
+    private String explain() throws IOException {
+        JsonNode explanation = get("/clusters/" + cluster + "/explain");
+        String text = explanation.path("reason").asText() + " " + explanation.path("instructions");
+        String state =
+                get("/runs?limit=1&cluster=" + cluster).at("/items/0/state").asText();
+        if (STANDING.contains(state)) {
+            throw new IllegalStateException("The run is " + state + ": " + text);
+        }
+        return text;
+    }
+
     private Optional<String> findStepUnderWay(String ending) throws IOException {
-        JsonNode newest = get("?limit=1&cluster=" + cluster).path("items").path(0);
+        JsonNode newest = get("/runs?limit=1&cluster=" + cluster).path("items").path(0);
         if (newest.isMissingNode()) {
             return Optional.empty();
         }
-        JsonNode run = get("/" + newest.path("id").asText());
+        JsonNode run = get("/runs/" + newest.path("id").asText());
         if (STANDING.contains(run.path("state").asText())) {
             throw new IllegalStateException("The run is " + run.path("state").asText() + " before the step " + ending
                     + ": " + run.path("reason").asText());
@@ -54,7 +73,7 @@ final class RunObserver {
     }
 
     private JsonNode get(String path) throws IOException {
-        try (InputStream body = URI.create(runsUrl + path).toURL().openStream()) {
+        try (InputStream body = URI.create(apiUrl + path).toURL().openStream()) {
             return JSON.readTree(body);
         }
     }
