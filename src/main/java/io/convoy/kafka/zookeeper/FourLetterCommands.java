@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,7 +72,7 @@ final class FourLetterCommands {
     }
 
     /** The addresses of the clients that have a session on it; empty, which means unknown, where it does not answer {@code cons}. */
-    static Optional<SortedSet<String>> clients(Endpoint server) {
+    static Optional<Set<String>> clients(Endpoint server) {
         try {
             return parseClients(ask(server, "cons"));
         } catch (IOException e) {
@@ -81,7 +81,7 @@ final class FourLetterCommands {
     }
 
     /** A real answer lists at least the connection that asked; a refusal is a sentence. */
-    static Optional<SortedSet<String>> parseClients(String answer) {
+    static Optional<Set<String>> parseClients(String answer) {
         return answer.startsWith(" /")
                 ? Optional.of(SESSION.matcher(answer)
                         .results()

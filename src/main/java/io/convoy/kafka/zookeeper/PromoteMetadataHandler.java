@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -132,8 +132,8 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
     }
 
     /** Blocked while an old server reports a client. A server that reports nothing is named as not checked. */
-    static Outcome judgeClients(PromoteMetadata step, Function<PlannedServer, Optional<SortedSet<String>>> clientsOf) {
-        SortedSet<String> clients = new TreeSet<>();
+    static Outcome judgeClients(PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {
+        Set<String> clients = new TreeSet<>();
         List<PlannedServer> unchecked = new ArrayList<>();
         step.leaving()
                 .forEach(server ->

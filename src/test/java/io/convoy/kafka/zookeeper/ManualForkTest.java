@@ -40,7 +40,7 @@ class ManualForkTest {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
 
     private final KafkaConnections connections = UnusedConnections.create();
-    private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final PlannedServer server = new PlannedServer(4, "zookeeper-4", "127.0.0.1:" + socket.getLocalPort());
     private final ForkMetadata step = new ForkMetadata(
             "new",
