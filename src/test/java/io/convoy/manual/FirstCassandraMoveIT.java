@@ -1,12 +1,12 @@
 package io.convoy.manual;
 
 import static io.convoy.manual.ShopClients.SHOP;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +20,9 @@ class FirstCassandraMoveIT {
 
     @RegisterExtension
     final OperatorShell shell = new OperatorShell("orders");
+
+    /** A move takes minutes, so one run reports all that is wrong. */
+    private final SoftAssertions softly = new SoftAssertions();
 
     @Test
     void anOperatorMovesASecuredClusterWithOnlyTheManual() throws IOException {
@@ -37,11 +40,11 @@ class FirstCassandraMoveIT {
         page.runThrough("cp -r");
         ExampleTools.writeSiteFiles(shell, "cassandra/service");
         page.runThrough("convoy import --discover");
-        assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
+        softly.assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
         page.runThrough("convoy wave start");
 
         run.awaitStep("-cutover");
-        assertThat(page.runThrough("convoy today")).contains("orders");
+        softly.assertThat(page.runThrough("convoy today")).contains("orders");
         assertNewNodesRunTheWrittenFiles();
         assertToolsAcceptTheWrittenVariables();
         page.runUpTo("convoy answer");
@@ -51,26 +54,29 @@ class FirstCassandraMoveIT {
         page.runThrough("convoy answer");
 
         String pointOfNoReturn = run.awaitStep("-point-of-no-return");
-        assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
+        softly.assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
         shell.replace("290-point-of-no-return", pointOfNoReturn);
-        assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
+        softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
 
-        assertThat(page.runThrough("convoy status")).contains(NEW_DATACENTER).doesNotContain(OLD_DATACENTER);
+        softly.assertThat(page.runThrough("convoy status"))
+                .contains(NEW_DATACENTER)
+                .doesNotContain(OLD_DATACENTER);
         page.runToEnd();
         newClients.awaitMoreWrites();
         newClients.stop();
         for (ShopClients clients : List.of(oldClients, newClients)) {
-            assertThat(clients.problems()).isEmpty();
+            softly.assertThat(clients.problems()).isEmpty();
             acknowledged.addAll(clients.acknowledgedIds());
         }
         assertOldNodesAreGone();
         assertNewNodesHave(acknowledged);
         assertLoginsAreAsBefore();
-        assertThat(shell.execute(
+        softly.assertThat(shell.execute(
                         "grep -rlE '(admin|jmx|convoy)-secret' convoy.log changeplans new-nodes provisioners/state "
                                 + "orders-evidence.html"))
                 .as("files that hold a password")
                 .isEqualTo(new OperatorShell.Result(1, ""));
+        softly.assertAll();
     }
 
     /** Returns the ids of the rows that the cluster has before any client starts. */
@@ -81,7 +87,7 @@ class FirstCassandraMoveIT {
                 .lines()
                 .filter(line -> line.startsWith("old-"))
                 .toList();
-        assertThat(ids).isNotEmpty();
+        softly.assertThat(ids).isNotEmpty();
         return ids;
     }
 
@@ -89,17 +95,18 @@ class FirstCassandraMoveIT {
         for (int i = 0; i < NEW_NODES.size(); i++) {
             Path written = shell.directory().resolve("new-nodes/orders-eu-" + (i + 1));
             for (String file : List.of("cassandra.yaml", "cassandra-rackdc.properties")) {
-                assertThat(host(NEW_NODES.get(i)).resolve("conf").resolve(file))
+                softly.assertThat(host(NEW_NODES.get(i)).resolve("conf").resolve(file))
                         .hasSameTextualContentAs(written.resolve(file));
             }
         }
     }
 
     private void assertToolsAcceptTheWrittenVariables() {
-        assertThat(shell.run("LC_ALL=C.UTF-8 ansible-playbook -i new-nodes/ansible-inventory.json --limit orders-eu-1"
-                        + " --check -e verb=stop provisioners/ansible/playbook.yml"))
+        softly.assertThat(shell.run(
+                        "LC_ALL=C.UTF-8 ansible-playbook -i new-nodes/ansible-inventory.json --limit orders-eu-1"
+                                + " --check -e verb=stop provisioners/ansible/playbook.yml"))
                 .containsPattern("orders-eu-1 +: .*unreachable=0 +failed=0");
-        assertThat(shell.run("cd provisioners/opentofu && tofu init -no-color"
+        softly.assertThat(shell.run("cd provisioners/opentofu && tofu init -no-color"
                         + " && tofu plan -no-color -var-file=../../new-nodes/convoy.auto.tfvars.json"))
                 .contains(NEW_NODES)
                 .contains("4 to add");
@@ -107,8 +114,8 @@ class FirstCassandraMoveIT {
 
     private void assertOldNodesAreGone() {
         for (String node : OLD_NODES) {
-            assertThat(shell.pidDirectory().resolve(node)).doesNotExist();
-            assertThat(host(node).resolve("data")).isEmptyDirectory();
+            softly.assertThat(shell.pidDirectory().resolve(node)).doesNotExist();
+            softly.assertThat(host(node).resolve("data")).isEmptyDirectory();
         }
     }
 
@@ -116,16 +123,16 @@ class FirstCassandraMoveIT {
         List<String> rows = ids.stream().map(id -> id + "=item of " + id).toList();
         for (String node : NEW_NODES) {
             String target = node + " " + NEW_DATACENTER;
-            assertThat(shell.run(SHOP + "dump " + target).lines()).containsExactlyInAnyOrderElementsOf(rows);
-            assertThat(shell.run(SHOP + "tokens " + target)).isEqualToIgnoringNewLines("16");
+            softly.assertThat(shell.run(SHOP + "dump " + target).lines()).containsExactlyInAnyOrderElementsOf(rows);
+            softly.assertThat(shell.run(SHOP + "tokens " + target)).isEqualToIgnoringNewLines("16");
         }
     }
 
     private void assertLoginsAreAsBefore() {
         for (String node : NEW_NODES) {
             String login = SHOP + "login " + node + " " + NEW_DATACENTER;
-            assertThat(shell.run(login, 1)).contains("requires authentication");
-            assertThat(shell.run(login + " billing")).contains("item of old-0");
+            softly.assertThat(shell.run(login, 1)).contains("requires authentication");
+            softly.assertThat(shell.run(login + " billing")).contains("item of old-0");
         }
     }
 
