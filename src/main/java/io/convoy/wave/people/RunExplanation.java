@@ -41,7 +41,8 @@ final class RunExplanation {
         }
         if (run.state() instanceof RunState.RolledBack) {
             return still(
-                    "It was rolled back, at " + ended() + ": ./convoy retry " + cluster + " starts it again, and so does the approval of a new plan",
+                    "It was rolled back, at " + ended() + ": ./convoy retry " + cluster
+                            + " starts it again, and so does the approval of a new plan",
                     Optional.empty());
         }
         return run.state() instanceof RunState.Paused

@@ -69,8 +69,8 @@ class ManualProvisioningTest {
     void eachActionIsShownEverywhereAndTheInventoryFollowsTheMove() throws IOException {
         importAndPlan(firstMove);
         run("approve", cluster, "--comment", "read");
-        ProgramCalls.put("limits: {clusters: 1}\nwaves: [{name: " + cluster + ", select: 'region=aws/" + cluster
-                        + "'}]")
+        ProgramCalls.put(
+                        "limits: {clusters: 1}\nwaves: [{name: " + cluster + ", select: 'region=aws/" + cluster + "'}]")
                 .then()
                 .statusCode(200);
         run("wave", "start", cluster);
