@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -19,7 +20,7 @@ class TokenLayoutTest {
     @CsvSource({"48, 3, 16", "48, 3, 1", "6, 2, 256", "7, 1, 4", "10, 5, 4", "1, 1, 1"})
     void inEqualRacksEveryNodeOwnsTheSameForAnyReplicationFactor(int nodes, int rackCount, int perNode) {
         Map<String, String> racks = racks(nodes, rackCount);
-        TreeMap<Long, String> ring = ring(TokenLayout.of(racks, 3).tokens(perNode, "orders/new", Set.of()));
+        NavigableMap<Long, String> ring = ring(TokenLayout.of(racks, 3).tokens(perNode, "orders/new", Set.of()));
 
         assertThat(ring).hasSize(nodes * perNode);
         for (int replicas = 1; replicas <= 5; replicas++) {
@@ -55,8 +56,8 @@ class TokenLayoutTest {
         return IntStream.range(0, nodes).boxed().collect(Collectors.toMap(i -> "n" + i, i -> "r" + i % racks));
     }
 
-    private static TreeMap<Long, String> ring(Map<String, List<Long>> tokens) {
-        TreeMap<Long, String> ring = new TreeMap<>();
+    private static NavigableMap<Long, String> ring(Map<String, List<Long>> tokens) {
+        NavigableMap<Long, String> ring = new TreeMap<>();
         tokens.forEach((node, own) -> own.forEach(token -> ring.put(token, node)));
         return ring;
     }
