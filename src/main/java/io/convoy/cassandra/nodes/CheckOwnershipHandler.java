@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,14 +46,11 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
         CqlNode node = link.anyCql();
         Map<String, String> racks =
                 Ring.of(link, node).in(step.datacenter()).stream().collect(Collectors.toMap(Peer::address, Peer::rack));
-        return judge(step, racks, Ring.readTokens(node), context.confirmation());
+        return judge(step, racks, Ring.readTokens(node), Acceptance.of(context));
     }
 
     static Outcome judge(
-            CheckOwnership step,
-            Map<String, String> racks,
-            Map<String, List<Long>> tokens,
-            Optional<String> confirmation) {
+            CheckOwnership step, Map<String, String> racks, Map<String, List<Long>> tokens, Acceptance acceptance) {
         NavigableMap<Long, String> ring = new TreeMap<>();
         racks.keySet().forEach(node -> tokens.getOrDefault(node, List.of()).forEach(token -> ring.put(token, node)));
         if (racks.isEmpty() || !Set.copyOf(ring.values()).equals(racks.keySet())) {
@@ -71,12 +67,13 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
         if (fullest.getValue() <= balanced * TokenLayout.TOLERANCE) {
             return Outcome.done(measured);
         }
-        return confirmation
+        return acceptance
+                .reason()
                 .map(reason -> Outcome.done(measured, "The imbalance was accepted: " + reason))
                 .orElseGet(() -> new Outcome.Blocked(
                         measured
                                 + ". Roll back and start the nodes with the initial_token of their orders, or accept the"
-                                + " imbalance with 'convoy answer' and a reason",
+                                + " imbalance: " + acceptance.command(),
                         CHECK_AGAIN));
     }
 

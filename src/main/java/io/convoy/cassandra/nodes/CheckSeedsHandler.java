@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,7 +65,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         ClusterConnections link = links.to(context.cluster());
         Ring ring = Ring.of(link);
         NodeAnswers<Startup> nodes = NodeAnswers.ask(ring.addresses(), node -> read(link, node), links.threads());
-        return judge(ring.peers(), nodes, context.confirmation());
+        return judge(ring.peers(), nodes, Acceptance.of(context));
     }
 
     private static Startup read(ClusterConnections link, String node) {
@@ -85,21 +84,21 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         return new Startup(seeds, settings.has("auto_bootstrap", "true"));
     }
 
-    static Outcome judge(List<Peer> ring, NodeAnswers<Startup> nodes, Optional<String> confirmation) {
+    static Outcome judge(List<Peer> ring, NodeAnswers<Startup> nodes, Acceptance acceptance) {
         Set<String> members = ring.stream().map(Peer::address).collect(Collectors.toSet());
         String change =
                 "set seed_provider's seeds to \"" + String.join(",", suggestSeeds(ring)) + "\" in cassandra.yaml";
         List<String> stranded = select(nodes, node -> Collections.disjoint(node.seeds(), members));
         List<String> outdated = select(nodes, node -> !members.containsAll(node.seeds()));
         List<String> withoutBootstrap = select(nodes, node -> !node.bootstraps());
-        if (!stranded.isEmpty() && confirmation.isEmpty()) {
+        if (!stranded.isEmpty() && acceptance.reason().isEmpty()) {
             return Outcome.NeedsOperator.of(
                     "No seed of " + String.join(", ", stranded) + " is still in the ring",
                     List.of(
                             "On " + String.join(", ", stranded) + ", " + change
                                     + ". Convoy has the nodes reload the list;"
                                     + " only a node that is to be its own single seed needs a restart.",
-                            "To finish the run without this change, use 'convoy answer' with a reason."),
+                            "To finish the run without this change: " + acceptance.command()),
                     CHECK_AGAIN);
         }
         List<String> evidence = new ArrayList<>();
@@ -108,7 +107,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                         ? "Of " + Counted.of(nodes.given().size(), "node")
                                 + " that answered, each has a seed that is in the ring"
                         : "Accepted that no seed of " + String.join(", ", stranded) + " is in the ring: "
-                                + confirmation.orElse(""));
+                                + acceptance.reason().orElse(""));
         if (!outdated.isEmpty()) {
             evidence.add(
                     "Follow-up: the seeds of " + String.join(", ", outdated) + " name nodes that have left; " + change);
@@ -120,7 +119,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                     + " template, or a node that is added later joins empty");
         }
         nodes.silent().forEach((node, why) -> evidence.add("Not checked on " + node + ": " + why));
-        return nodes.given().isEmpty() && confirmation.isEmpty()
+        return nodes.given().isEmpty() && acceptance.reason().isEmpty()
                 ? new Outcome.Blocked(
                         "No node's seeds could be read: "
                                 + String.join("; ", nodes.silent().values()),

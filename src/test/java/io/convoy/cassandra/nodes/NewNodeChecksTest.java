@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NewNodeChecksTest {
 
     private static final Map<String, String> PLANNED = Map.of("num_tokens", "16");
+    private static final Acceptance UNANSWERED = new Acceptance(Optional.empty(), "./convoy answer orders STEP");
     private static final List<Peer> RING = List.of(peer("10.0.2.1", "new"), peer("10.0.2.2", "new"));
 
     @ParameterizedTest
@@ -87,14 +88,14 @@ class NewNodeChecksTest {
         Map<String, String> racks = Map.of("a", "r1", "b", "r1");
         Map<String, List<Long>> skewed = Map.of("a", List.of(0L), "b", List.of(1L << 62));
 
-        assertThat(reason(CheckOwnershipHandler.judge(step, racks, skewed, Optional.empty())))
-                .contains("from 25.0 % to 75.0 % (a)");
-        assertThat(evidence(CheckOwnershipHandler.judge(step, racks, skewed, Optional.of("large disks"))))
+        assertThat(reason(CheckOwnershipHandler.judge(step, racks, skewed, UNANSWERED)))
+                .contains("from 25.0 % to 75.0 % (a)", UNANSWERED.command());
+        assertThat(evidence(CheckOwnershipHandler.judge(step, racks, skewed, answered("large disks"))))
                 .contains("The imbalance was accepted: large disks");
         assertThat(CheckOwnershipHandler.judge(
-                        step, racks, Map.of("a", List.of(0L), "b", List.of(Long.MAX_VALUE)), Optional.empty()))
+                        step, racks, Map.of("a", List.of(0L), "b", List.of(Long.MAX_VALUE)), UNANSWERED))
                 .isInstanceOf(Outcome.Done.class);
-        assertThat(CheckOwnershipHandler.judge(step, racks, Map.of("a", List.of(0L)), Optional.empty()))
+        assertThat(CheckOwnershipHandler.judge(step, racks, Map.of("a", List.of(0L)), UNANSWERED))
                 .isInstanceOf(Outcome.Waiting.class);
     }
 
@@ -108,11 +109,11 @@ class NewNodeChecksTest {
                         new Startup(Set.of("10.0.2.1"), true)),
                 Map.of());
 
-        assertThat(CheckSeedsHandler.judge(RING, nodes, Optional.empty()))
+        assertThat(CheckSeedsHandler.judge(RING, nodes, UNANSWERED))
                 .isInstanceOfSatisfying(Outcome.NeedsOperator.class, wait -> assertThat(
                                 wait.request().instructions().get(0))
                         .startsWith("On 10.0.2.1, set seed_provider's seeds to \"10.0.2.1,10.0.2.2\""));
-        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, Optional.of("tomorrow"))))
+        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, answered("tomorrow"))))
                 .anyMatch(line -> line.endsWith("tomorrow"));
     }
 
@@ -121,7 +122,7 @@ class NewNodeChecksTest {
         NodeAnswers<Startup> nodes = new NodeAnswers<>(
                 Map.of("10.0.2.1", new Startup(Set.of("10.0.1.1", "10.0.2.1"), false)), Map.of("10.0.2.2", "no route"));
 
-        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, Optional.empty())))
+        assertThat(evidence(CheckSeedsHandler.judge(RING, nodes, UNANSWERED)))
                 .anyMatch(line -> line.startsWith("Follow-up: the seeds of 10.0.2.1"))
                 .anyMatch(line -> line.startsWith("Follow-up: 10.0.2.1 started with auto_bootstrap: false"))
                 .contains("Not checked on 10.0.2.2: no route");
@@ -157,6 +158,10 @@ class NewNodeChecksTest {
                 new SettingsVerdict(new VerifySettings("new", "old", PLANNED, chosen, node.isEmpty()), source);
         verdict.add("new-1", node);
         return verdict.outcome();
+    }
+
+    private static Acceptance answered(String reason) {
+        return new Acceptance(Optional.of(reason), UNANSWERED.command());
     }
 
     private static String reason(Outcome outcome) {
