@@ -46,7 +46,10 @@ public record Roles(Map<String, Role> byName) {
         for (Row row : node.rows("SELECT role, dcs FROM system_auth.network_permissions")) {
             Set<String> datacenters = row.getSet("dcs", String.class);
             if (datacenters != null && !datacenters.isEmpty()) {
-                limits.put(Objects.requireNonNull(row.getString("role")), new TreeSet<>(datacenters));
+                // This table, unlike system_auth.roles, stores the resource name "roles/NAME".
+                limits.put(
+                        Objects.requireNonNull(row.getString("role")).replaceFirst("^roles/", ""),
+                        new TreeSet<>(datacenters));
             }
         }
         return limits;

@@ -27,6 +27,10 @@ public record PlainRebuild(MoveRig rig, String keyspace) {
 
     /** On one node; returns while it streams. */
     public Future<Optional<String>> begin(String address) {
+        return new CassandraControl(address).withStaticReplicaOrder(() -> awaitStreaming(address));
+    }
+
+    private Future<Optional<String>> awaitStreaming(String address) {
         Future<Optional<String>> end = rig.link().jmxNode(address).begin(this::call);
         RebuildStreams streams = new RebuildStreams(rig, address);
         await().atMost(Duration.ofMinutes(1))

@@ -624,7 +624,7 @@ class DatacenterMoveIT {
                 new PlainRebuild(rig, "truncated").begin(target.addresses().get(0));
         assertThat(asApplication("TRUNCATE truncated.t")).isEmpty();
         throttle(0);
-        plain.get(2, TimeUnit.MINUTES);
+        assertThat(plain.get(2, TimeUnit.MINUTES)).as("why the rebuild failed").isEmpty();
         assertThat(rig.ids("truncated.t", source.addresses().get(0), LOCAL_QUORUM))
                 .isEmpty();
         assertThat(rig.ownIds("truncated.t", target.addresses().get(0)))
