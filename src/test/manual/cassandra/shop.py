@@ -42,20 +42,26 @@ def local_policy(datacenter):
     return TokenAwarePolicy(DCAwareRoundRobinPolicy(local_dc=datacenter))
 
 
-def connect_to_new_cluster(address, datacenter):
-    """Waits until the cluster has created its default role."""
+def await_ring(address):
+    """Waits until the node admits the default role and knows the tokens of its peers, and returns their addresses."""
     deadline = time.monotonic() + 120
-    while True:
+    while time.monotonic() < deadline:
         try:
-            return connect(address, "cassandra", local_policy(datacenter))
-        except NoHostAvailable:
-            if time.monotonic() > deadline:
-                raise
-            time.sleep(0.5)
+            session = connect(address, "cassandra", WhiteListRoundRobinPolicy([address]))
+            peers = list(session.execute("SELECT peer, tokens FROM system.peers"))
+            session.cluster.shutdown()
+            if peers and all(peer.tokens for peer in peers):
+                return [peer.peer for peer in peers]
+        except NoHostAvailable as error:
+            print("Not ready:", error, file=sys.stderr)
+        time.sleep(0.5)
+    sys.exit(f"{address} has not formed a ring.")
 
 
 def create(address, datacenter):
-    session = connect_to_new_cluster(address, datacenter)
+    for peer in await_ring(address):
+        await_ring(peer)
+    session = connect(address, "cassandra", local_policy(datacenter))
     replication = f"{{'class': 'NetworkTopologyStrategy', '{datacenter}': 2}}"
     local_access = f"ACCESS TO DATACENTERS {{'{datacenter}'}}"
     for statement in (

@@ -59,8 +59,11 @@ class FirstCassandraMoveIT {
         softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
 
         softly.assertThat(page.runThrough("convoy status"))
-                .contains(NEW_DATACENTER)
-                .doesNotContain(OLD_DATACENTER);
+                .contains("2 nodes; gcp/europe-west3")
+                .containsPattern("orders-eu-1 .* RUNNING")
+                .containsPattern("orders-eu-2 .* RUNNING")
+                .containsPattern("orders-us-1 .* DELETED")
+                .containsPattern("orders-us-2 .* DELETED");
         page.runToEnd();
         newClients.awaitMoreWrites();
         newClients.stop();
