@@ -14,7 +14,7 @@ import threading
 import time
 import uuid
 
-from cassandra import ConsistencyLevel
+from cassandra import ConsistencyLevel, Unauthorized
 from cassandra.auth import PlainTextAuthProvider
 from cassandra.cluster import EXEC_PROFILE_DEFAULT, Cluster, ExecutionProfile, NoHostAvailable
 from cassandra.policies import DCAwareRoundRobinPolicy, TokenAwarePolicy, WhiteListRoundRobinPolicy
@@ -52,7 +52,7 @@ def await_ring(address):
             session.cluster.shutdown()
             if peers and all(peer.tokens for peer in peers):
                 return [peer.peer for peer in peers]
-        except NoHostAvailable as error:
+        except (NoHostAvailable, Unauthorized) as error:
             print("Not ready:", error, file=sys.stderr)
         time.sleep(0.5)
     sys.exit(f"{address} has not formed a ring.")
