@@ -73,7 +73,24 @@ public record NodeOrder(
         Map<String, String> settings = step.settingsOf(node);
         settings.replaceAll((key, value) -> expand(value, node));
         node.number().ifPresent(number -> settings.put(NUMBER, number.toString()));
-        Map<String, Integer> ports = NodePorts.fromInventory(cluster, step.software(), node);
+        return of(cluster, step, node, settings, NodePorts.configured(step.software(), settings));
+    }
+
+    /** The order for a node that a step stops or deletes. */
+    public static NodeOrder of(Cluster cluster, RetireNodes step, PlannedNode node) {
+        ProvisionNodes unconfigured =
+                new ProvisionNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Map.of());
+        Map<String, String> settings =
+                node.number().map(number -> Map.of(NUMBER, number.toString())).orElse(Map.of());
+        return of(cluster, unconfigured, node, settings, step.ports().orElse(Map.of()));
+    }
+
+    private static NodeOrder of(
+            Cluster cluster,
+            ProvisionNodes step,
+            PlannedNode node,
+            Map<String, String> settings,
+            Map<String, Integer> ports) {
         return new NodeOrder(
                 cluster.name(),
                 node.name(),
@@ -82,21 +99,7 @@ public record NodeOrder(
                 step.software(),
                 step.version(),
                 settings,
-                NodePorts.overlay(ports, NodePorts.configured(step.software(), settings)));
-    }
-
-    /** The order for a node that a step stops or deletes. */
-    public static NodeOrder of(Cluster cluster, RetireNodes step, PlannedNode node) {
-        Map<String, Integer> ports = NodePorts.fromInventory(cluster, step.software(), node);
-        return new NodeOrder(
-                cluster.name(),
-                node.name(),
-                Placement.of(cluster, step.datacenter(), node),
-                node.address(),
-                step.software(),
-                step.version(),
-                node.number().map(number -> Map.of(NUMBER, number.toString())).orElse(Map.of()),
-                NodePorts.overlay(ports, step.ports().orElse(Map.of())));
+                NodePorts.overlay(NodePorts.fromInventory(cluster, step.software(), node), ports));
     }
 
     /** Replaces the placeholders in a setting. An IPv6 address gets brackets where a port follows it. */

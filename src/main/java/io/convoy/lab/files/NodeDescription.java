@@ -1,8 +1,10 @@
 package io.convoy.lab.files;
 
+import io.convoy.base.ClusterName;
 import io.convoy.provision.NodeOrder;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -38,6 +40,18 @@ public record NodeDescription(
             String version,
             Map<String, String> settings) {
         this(cluster, node, datacenter, rack, address, "cassandra", version, settings);
+    }
+
+    /** An order for this node with these settings. */
+    public NodeOrder toOrder(Map<String, String> ordered) {
+        return new NodeOrder(
+                new ClusterName(cluster),
+                node,
+                new NodeOrder.Placement(datacenter, rack, Optional.empty()),
+                Optional.of(address),
+                software,
+                version,
+                ordered);
     }
 
     public static NodeDescription of(NodeOrder order, String address) {

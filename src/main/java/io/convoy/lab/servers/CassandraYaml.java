@@ -1,13 +1,11 @@
 package io.convoy.lab.servers;
 
-import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.files.NodeFiles;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 
@@ -41,14 +39,7 @@ final class CassandraYaml {
         settings.keySet().removeIf(key -> key.startsWith(JAVA_PROPERTY) || key.startsWith(VARIABLE));
         settings.replaceAll(
                 (key, value) -> resolveSecrets(node, key, value.replace(NodeOrder.ADDRESS, node.address())));
-        return NodeFiles.of(new NodeOrder(
-                new ClusterName(node.cluster()),
-                node.node(),
-                new NodeOrder.Placement(node.datacenter(), node.rack(), Optional.empty()),
-                Optional.of(node.address()),
-                node.software(),
-                node.version(),
-                settings));
+        return NodeFiles.of(node.toOrder(settings));
     }
 
     /** A lab machine's secrets are those of its image, under keys such as {@code env:NAME}; never Convoy's own. */

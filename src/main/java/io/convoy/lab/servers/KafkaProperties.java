@@ -1,17 +1,14 @@
 package io.convoy.lab.servers;
 
-import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.files.NodeDirectory;
-import io.convoy.provision.NodeOrder;
 import io.convoy.provision.files.NodeFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,14 +60,7 @@ final class KafkaProperties {
             settings.computeIfPresent(
                     key, (unused, value) -> WILDCARD_HOST.matcher(value).replaceAll("://" + node.address() + ":"));
         }
-        return NodeFiles.of(new NodeOrder(
-                new ClusterName(node.cluster()),
-                node.node(),
-                new NodeOrder.Placement(node.datacenter(), node.rack(), Optional.empty()),
-                Optional.of(node.address()),
-                node.software(),
-                node.version(),
-                settings));
+        return NodeFiles.of(node.toOrder(settings));
     }
 
     /** The lab installs the files, so it is the one that replaces the references. */

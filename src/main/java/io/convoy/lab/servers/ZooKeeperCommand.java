@@ -1,6 +1,5 @@
 package io.convoy.lab.servers;
 
-import io.convoy.base.ClusterName;
 import io.convoy.lab.files.ArgumentFile;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.NodeDescription;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** How one ZooKeeper server is configured and started; its settings are keys of {@code zoo.cfg}. */
@@ -61,14 +59,7 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
         Map<String, String> settings = new TreeMap<>(node.settings());
         settings.put("dataDir", directory.data().toString());
         settings.computeIfPresent("dataLogDir", (key, path) -> directory.data().toString());
-        return new NodeOrder(
-                new ClusterName(node.cluster()),
-                node.node(),
-                new NodeOrder.Placement(node.datacenter(), node.rack(), Optional.empty()),
-                Optional.of(node.address()),
-                node.software(),
-                node.version(),
-                settings);
+        return node.toOrder(settings);
     }
 
     /** An order replaces the whole configuration, including the dynamic files that ZooKeeper has written. */
