@@ -9,6 +9,9 @@ import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.form.PlanDocument;
 import io.convoy.plan.form.PlanDocument.StepText;
+import io.convoy.plan.model.KafkaStep;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.TwoClusterStep;
 import io.convoy.plan.review.Approval;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +48,9 @@ record Evidence(
     private static final Set<String> CHECKS = Set.of(
             "preflight",
             "check-consistency",
+            "verify-settings",
+            "check-ownership",
+            "check-seeds",
             "deliver-hints",
             "verify-datacenter",
             "prove-no-clients",
@@ -136,7 +142,7 @@ record Evidence(
                 step.planned().title(),
                 words.flatMap(text -> last.direction() == Direction.BACK ? text.undone() : Optional.of(text.result()))
                         .orElse(""),
-                CHECKS.contains(step.planned().apply().tag()),
+                isCheck(step.planned().apply()),
                 step.status().name(),
                 last.endedAt(),
                 last.endedAt()
@@ -144,6 +150,17 @@ record Evidence(
                         .orElse(Duration.ZERO),
                 own.size(),
                 last.notes());
+    }
+
+    /** Joins of plans from before these steps had settings stay unmarked, so that the digests of their evidence do not change. */
+    private static boolean isCheck(Step step) {
+        return CHECKS.contains(step.tag())
+                || (step instanceof KafkaStep.JoinBrokers brokers
+                        && brokers.settings().isPresent())
+                || (step instanceof KafkaStep.JoinObservers servers
+                        && servers.settings().isPresent())
+                || (step instanceof TwoClusterStep.FoundCluster cluster
+                        && cluster.settings().isPresent());
     }
 
     /** What was checked and found right. */

@@ -112,6 +112,7 @@ class FirstKafkaMoveIT {
 
     private void passThePointOfNoReturn(Walkthrough page) {
         String step = run.awaitStep("-point-of-no-return");
+        assertThat(page.runThrough("convoy evidence")).contains("no critical difference", "Not checked on");
         assertThat(page.runThrough("convoy explain")).contains(step);
         shell.replace("080-point-of-no-return", step);
         page.runThrough("convoy answer");

@@ -60,8 +60,8 @@ final class ManualProvisioner implements Provisioner {
         return seen instanceof ProvisionState.Present
                 ? new ActionRequired(
                         "Stop " + order.software() + " on " + identify(order)
-                                + " and keep its data. Convoy waits until "
-                                + listPorts(probedPorts(order, true), " and ") + " is closed.",
+                                + " and keep its data. Convoy waits until it no longer answers on "
+                                + listPorts(probedPorts(order, true)) + ".",
                         false)
                 : seen;
     }
@@ -72,7 +72,7 @@ final class ManualProvisioner implements Provisioner {
         if (seen instanceof ProvisionState.Failed) {
             return seen;
         }
-        String ports = listPorts(probedPorts(order, true), " or ");
+        String ports = listPorts(probedPorts(order, true));
         String observed = seen instanceof ProvisionState.Present
                 ? "It still answers on " + ports + "."
                 : "It does not answer on " + ports + ", which does not show that it is deleted.";
@@ -84,8 +84,7 @@ final class ManualProvisioner implements Provisioner {
         Set<Integer> ports = probedPorts(order, false);
         ProvisionState seen = probe(order, ports);
         return seen instanceof ProvisionState.Stopped
-                ? new ActionRequired(
-                        instruction + " Convoy waits until it answers on " + listPorts(ports, " or ") + ".", false)
+                ? new ActionRequired(instruction + " Convoy waits until it answers on " + listPorts(ports) + ".", false)
                 : seen;
     }
 
@@ -151,7 +150,7 @@ final class ManualProvisioner implements Provisioner {
                                 ", ", " In the files, replace these references with the secrets: ", "."));
     }
 
-    private static String listPorts(Set<Integer> ports, String conjunction) {
-        return ports.stream().map(port -> "port " + port).collect(Collectors.joining(conjunction));
+    private static String listPorts(Set<Integer> ports) {
+        return ports.stream().map(port -> "port " + port).collect(Collectors.joining(" or "));
     }
 }
