@@ -36,25 +36,24 @@ public record CassandraControl(String address) {
     public <T> T withStaticReplicaOrder(Supplier<T> action) {
         try (JMXConnector connector = CassandraLook.connect(address)) {
             MBeanServerConnection beans = connector.getMBeanServerConnection();
-            Object original = beans.getAttribute(new ObjectName(DYNAMIC_SNITCH), "BadnessThreshold");
-            // No latency is bad enough against this threshold, not even beside a score of zero.
-            setBadnessThreshold(beans, Double.POSITIVE_INFINITY);
+            Object snitch = beans.getAttribute(new ObjectName(DYNAMIC_SNITCH), "SubsnitchClassName");
+            replaceSnitch(beans, snitch, false);
             try {
                 return action.get();
             } finally {
-                setBadnessThreshold(beans, original);
+                replaceSnitch(beans, snitch, true);
             }
         } catch (IOException | JMException | NotBoundException e) {
             throw new LabException("The dynamic snitch of " + address + " could not be suspended: " + e, e);
         }
     }
 
-    private static void setBadnessThreshold(MBeanServerConnection beans, Object threshold)
+    private static void replaceSnitch(MBeanServerConnection beans, Object className, boolean isDynamic)
             throws IOException, JMException {
         String[] signature = Stream.of(String.class, Boolean.class, Integer.class, Integer.class, Double.class)
                 .map(Class::getName)
                 .toArray(String[]::new);
-        @Nullable Object[] arguments = {null, null, null, null, threshold};
+        @Nullable Object[] arguments = {className, isDynamic, null, null, null};
         beans.invoke(new ObjectName(CassandraLook.STORAGE_SERVICE), "updateSnitch", arguments, signature);
     }
 
