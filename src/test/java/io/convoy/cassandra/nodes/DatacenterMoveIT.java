@@ -1,6 +1,5 @@
 package io.convoy.cassandra.nodes;
 
-import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.ALL;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_QUORUM;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_SERIAL;
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.QUORUM;
@@ -628,7 +627,7 @@ class DatacenterMoveIT {
         assertThat(plain.get(2, TimeUnit.MINUTES)).as("why the rebuild failed").isEmpty();
         assertThat(rig.ids("truncated.t", source.addresses().get(0), LOCAL_QUORUM))
                 .isEmpty();
-        assertThat(rig.ids("truncated.t", target.addresses().get(0), ALL))
+        assertThat(rig.ownIds("truncated.t", target.addresses().get(0)))
                 .as("rows that nobody has any more, and that are back")
                 .isNotEmpty();
         tables.writeFiles("truncated");
