@@ -31,10 +31,12 @@ final class Rooms {
             hooks.subscriptions       delivery
             hooks.permits             delivery
             hooks.freeze              permits
-            execution.run
-            execution.store           run
+            execution.notes
+            execution.run             notes
+            execution.guard           notes run
+            execution.store           notes run
             execution.turns           store
-            execution.engine          run store turns
+            execution.engine          notes run guard store turns
             execution.dispatch        turns engine
             execution.watch           run store turns
             execution.latency         run store

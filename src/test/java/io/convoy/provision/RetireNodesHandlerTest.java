@@ -9,6 +9,7 @@ import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterProfile;
@@ -157,7 +158,8 @@ class RetireNodesHandlerTest {
                                 1,
                                 now,
                                 now,
-                                confirmation));
+                                confirmation,
+                                JsonNotes.empty()));
     }
 
     private static Cluster cluster() {

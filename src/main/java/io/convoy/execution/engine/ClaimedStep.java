@@ -4,6 +4,7 @@ import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
@@ -22,6 +23,7 @@ public record ClaimedStep(
         Direction direction,
         Attempt attempt,
         JsonMemory memory,
+        JsonNotes notes,
         Optional<String> confirmation) {
 
     /** What is to be brought about: the step, or its undo on the way back. */

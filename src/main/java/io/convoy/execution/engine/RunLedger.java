@@ -11,6 +11,7 @@ import io.convoy.execution.run.UpcomingStep;
 import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.turns.Turn;
 import io.convoy.execution.turns.Turns;
@@ -27,14 +28,21 @@ public class RunLedger {
 
     private final RunStore store;
     private final ConfirmationStore confirmations;
+    private final NoteStore notes;
     private final LookAhead lookAhead;
     private final Turns triggers;
     private final RunGuards guards;
 
     public RunLedger(
-            RunStore store, ConfirmationStore confirmations, FrozenPlans plans, Turns triggers, RunGuards guards) {
+            RunStore store,
+            ConfirmationStore confirmations,
+            NoteStore notes,
+            FrozenPlans plans,
+            Turns triggers,
+            RunGuards guards) {
         this.store = store;
         this.confirmations = confirmations;
+        this.notes = notes;
         this.lookAhead = new LookAhead(store, plans, guards);
         this.triggers = triggers;
         this.guards = guards;
@@ -97,7 +105,8 @@ public class RunLedger {
         Optional<String> answer =
                 confirmations.commentOf(new ConfirmationStore.Asked(run.id(), planned.id(), ahead.direction()));
         JsonMemory memory = store.memory(run.id(), planned.id(), ahead.direction());
-        return new ClaimedStep(present, seen.plan(), planned, ahead.direction(), attempt, memory, answer);
+        return new ClaimedStep(
+                present, seen.plan(), planned, ahead.direction(), attempt, memory, notes.open(run.id()), answer);
     }
 
     private static Map<String, ?> begun(UpcomingStep ahead, Attempt attempt) {
@@ -119,6 +128,7 @@ public class RunLedger {
         arrange(work.run().id(), settlement.state(), now);
         store.write(work.run(), settlement.state(), now);
         remember(work, outcome);
+        notes.save(work.run().id(), work.notes());
         store.save(work.run().id(), settlement.attempt());
         if (settlement.state() instanceof RunState.Succeeded) {
             guards.announceSuccess(work.run(), work.plan());

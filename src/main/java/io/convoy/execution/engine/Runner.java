@@ -1,7 +1,9 @@
 package io.convoy.execution.engine;
 
 import io.convoy.database.DatabaseTrouble;
+import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StaleEpoch;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.UntilAPersonHelps;
@@ -20,7 +22,7 @@ import org.jboss.logging.Logger;
  *
  * <ol>
  *   <li>Claim, in one transaction: obey a standing request or hold, find the step, write the intent. The run's epoch grows.
- *   <li>Call the handler, in no transaction.
+ *   <li>Check the deletion guards and call the handler, in no transaction.
  *   <li>Settle, in one transaction: the outcome, the run's new state, the audit entry and the next trigger.
  * </ol>
  *
@@ -36,13 +38,16 @@ public class Runner {
 
     private final RunLedger ledger;
     private final StepHandlers handlers;
+    private final DeletionGuards guards;
     private final InventoryStore inventory;
     private final StepLog log = new StepLog();
     private final Clock clock;
 
-    public Runner(RunLedger ledger, StepHandlers handlers, InventoryStore inventory, Clock clock) {
+    public Runner(
+            RunLedger ledger, StepHandlers handlers, DeletionGuards guards, InventoryStore inventory, Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
+        this.guards = guards;
         this.inventory = inventory;
         this.clock = clock;
     }
@@ -68,7 +73,9 @@ public class Runner {
      */
     private Outcome call(ClaimedStep work) {
         try {
-            return handlers.advance(work.step(), context(work), work.memory());
+            StepContext context = context(work);
+            return guards.check(work.step(), Position.of(work.run(), work.plan()), context)
+                    .orElseGet(() -> handlers.advance(work.step(), context, work.memory()));
         } catch (RuntimeException e) {
             if (DatabaseTrouble.in(e).isPresent()) {
                 throw e;
@@ -105,6 +112,7 @@ public class Runner {
                 work.attempt().number(),
                 clock.instant(),
                 work.attempt().startedAt(),
-                work.confirmation());
+                work.confirmation(),
+                work.notes());
     }
 }

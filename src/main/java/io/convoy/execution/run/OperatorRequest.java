@@ -1,13 +1,16 @@
 package io.convoy.execution.run;
 
+import io.convoy.execution.notes.StepObjection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a step needs from the operator before it can continue.
  *
  * @param instructions each one complete; empty where the progress's detail says it all
+ * @param objections those that the operator can overrule by name
  */
-public record OperatorRequest(Need need, List<String> instructions) {
+public record OperatorRequest(Need need, List<String> instructions, Optional<List<StepObjection>> objections) {
 
     /** How the wait ends. */
     public enum Need {
@@ -21,5 +24,11 @@ public record OperatorRequest(Need need, List<String> instructions) {
 
     public OperatorRequest {
         instructions = List.copyOf(instructions);
+        objections = objections.map(List::copyOf);
+    }
+
+    /** A request that nothing overrules. */
+    public OperatorRequest(Need need, List<String> instructions) {
+        this(need, instructions, Optional.empty());
     }
 }

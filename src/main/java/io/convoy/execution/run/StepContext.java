@@ -2,6 +2,7 @@ package io.convoy.execution.run;
 
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.execution.notes.RunNotes;
 import io.convoy.inventory.model.Cluster;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param now the time of this call
  * @param attemptStarted when this attempt was begun
  * @param confirmation the comment with which somebody answered this step's gate
+ * @param notes what the run keeps across its steps
  */
 public record StepContext(
         RunId run,
@@ -23,4 +25,5 @@ public record StepContext(
         int attempt,
         Instant now,
         Instant attemptStarted,
-        Optional<String> confirmation) {}
+        Optional<String> confirmation,
+        RunNotes notes) {}

@@ -67,7 +67,7 @@ public final class JsonMemory {
         }
     }
 
-    private static <M> Optional<M> read(String text, Class<M> type) throws JsonProcessingException {
+    static <M> Optional<M> read(String text, Class<M> type) throws JsonProcessingException {
         return Optional.of(JSON.readValue(text, type));
     }
 
@@ -79,7 +79,7 @@ public final class JsonMemory {
         return handed.isPresent() ? handed.get().known().map(JsonMemory::write) : before;
     }
 
-    private static String write(Record memory) {
+    static String write(Record memory) {
         try {
             return JSON.writeValueAsString(memory);
         } catch (JsonProcessingException e) {

@@ -21,7 +21,10 @@ import io.convoy.inventory.model.Target.Webhook;
 import io.convoy.inventory.model.Words;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,10 +48,13 @@ final class TargetBinder {
             "keyspaces",
             "provisioner",
             "version",
-            "settings");
+            "settings",
+            "waivers");
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) ?%");
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
     private static final List<String> KEYSPACE_KEYS = List.of("name", "replicas", "compare", "first");
+    private static final List<String> WAIVER_KEYS = List.of("name", "reason");
+    private static final Pattern WAIVED_NAME = Pattern.compile("(client|group|table|transactions):.+");
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
     /** Brokers tell who has asked them something for about as long. */
@@ -75,6 +81,7 @@ final class TargetBinder {
             List<KeyspaceWish> keyspaces = keyspaces(target, kind);
             Optional<Integer> workers = target.optional("mirrorWorkers", text -> workers(text, planned, kind));
             Provisioning provisioning = new ProvisioningBinder(problems).bind(target, kind);
+            Map<String, String> waivers = waivers(target);
             return strategy.map(given -> new Target(
                     given,
                     planned,
@@ -86,7 +93,8 @@ final class TargetBinder {
                     clients,
                     keyspaces,
                     workers,
-                    provisioning));
+                    provisioning,
+                    waivers));
         });
     }
 
@@ -118,7 +126,7 @@ final class TargetBinder {
                 fact(target, "consumersReadBoth", kind),
                 fact(target, "clientsReachBoth", kind),
                 fact(target, "prefixedTopics", kind),
-                target.optional("clientsQuiet", text -> quiet(text, kind)));
+                target.optional("clientsQuiet", text -> Words.duration(text, SHORTEST_QUIET)));
     }
 
     private static Optional<Boolean> fact(Fields target, String key, Optional<Kind> kind) {
@@ -135,9 +143,28 @@ final class TargetBinder {
         }
     }
 
-    private static Duration quiet(String text, Optional<Kind> kind) {
-        refuseUnlessKafka("'clientsQuiet'", kind);
-        return Words.duration(text, SHORTEST_QUIET);
+    private Map<String, String> waivers(Fields target) {
+        Map<String, String> reasons = new TreeMap<>();
+        for (Item item : target.list("waivers")) {
+            Fields.of(item, problems, WAIVER_KEYS).ifPresent(waiver -> {
+                Optional<String> reason = waiver.required("reason", text -> text);
+                waiver.required("name", name -> waivedName(name, reasons.keySet()))
+                        .ifPresent(name -> reasons.put(name, reason.orElse("")));
+            });
+        }
+        return reasons;
+    }
+
+    private static String waivedName(String name, Set<String> earlier) {
+        if (!WAIVED_NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    Quoted.of(name)
+                            + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE or transactions:KEYSPACE");
+        }
+        if (earlier.contains(name)) {
+            throw new IllegalArgumentException(Quoted.of(name) + " is waived twice: remove one");
+        }
+        return name;
     }
 
     private static int workers(String text, List<TargetDatacenter> planned, Optional<Kind> kind) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A cluster as keys and values in the YAML form, with everything said that it inherited, always in the same order. */
 final class ClusterTree {
@@ -153,6 +154,10 @@ final class ClusterTree {
         credentials.ifPresent(reference -> tree.put("credentials", reference.value()));
     }
 
+    private static Map<String, Object> waiver(Map.Entry<String, String> waiver) {
+        return new TreeMap<>(Map.of("name", waiver.getKey(), "reason", waiver.getValue()));
+    }
+
     private static Map<String, Object> target(Target target) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("strategy", target.strategy());
@@ -182,6 +187,13 @@ final class ClusterTree {
         target.clients().clientsReachBoth().ifPresent(fact -> tree.put("clientsReachBoth", fact));
         target.clients().prefixedTopics().ifPresent(fact -> tree.put("prefixedTopics", fact));
         target.clients().quiet().ifPresent(quiet -> tree.put("clientsQuiet", quiet.toSeconds() + "s"));
+        if (!target.waivers().isEmpty()) {
+            tree.put(
+                    "waivers",
+                    target.waivers().entrySet().stream()
+                            .map(ClusterTree::waiver)
+                            .toList());
+        }
         return tree;
     }
 

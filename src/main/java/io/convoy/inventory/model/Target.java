@@ -4,10 +4,13 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,10 +24,11 @@ import java.util.stream.Stream;
  * @param canaryTopic where Convoy writes records of its own while partitions move, to feel what producers feel; Kafka only
  * @param zookeeperServers where the metadata of a Kafka cluster that keeps it in ZooKeeper goes; empty for all others
  * @param access how the new cluster of a Kafka cluster that is not moved as one is reached; as the old one where it is absent
- * @param clients what only people know of the clients; Kafka only
+ * @param clients what only people know of the clients; all but the quiet time is for Kafka only
  * @param keyspaces those of which the owners want something special; Cassandra only
  * @param mirrorWorkers how many processes share the work of MirrorMaker, where that copies; Kafka only
  * @param provisioning who starts the new nodes, and how they differ from the old ones
+ * @param waivers the reason for each client, group or table that checks leave out, by its name, for example {@code group:reports}
  */
 public record Target(
         String strategy,
@@ -37,7 +41,8 @@ public record Target(
         Clients clients,
         List<KeyspaceWish> keyspaces,
         Optional<Integer> mirrorWorkers,
-        Provisioning provisioning) {
+        Provisioning provisioning,
+        Map<String, String> waivers) {
 
     /** Stands for the strategy that Convoy proposes when it has looked at a Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
@@ -47,6 +52,7 @@ public record Target(
         datacenters = List.copyOf(datacenters);
         zookeeperServers = List.copyOf(zookeeperServers);
         keyspaces = List.copyOf(keyspaces);
+        waivers = Collections.unmodifiableMap(new TreeMap<>(waivers));
     }
 
     /** One that says nothing of keyspaces, nor of MirrorMaker. */
@@ -70,7 +76,8 @@ public record Target(
                 clients,
                 List.of(),
                 Optional.empty(),
-                Provisioning.DEFAULT);
+                Provisioning.DEFAULT,
+                Map.of());
     }
 
     /** One of which nothing is said that only Kafka needs. */
@@ -99,17 +106,35 @@ public record Target(
                 clients,
                 keyspaces,
                 mirrorWorkers,
-                chosen);
+                chosen,
+                waivers);
+    }
+
+    /** The same target with other waivers. */
+    public Target withWaivers(Map<String, String> reasons) {
+        return new Target(
+                strategy,
+                datacenters,
+                cutover,
+                throttle,
+                canaryTopic,
+                zookeeperServers,
+                access,
+                clients,
+                keyspaces,
+                mirrorWorkers,
+                provisioning,
+                reasons);
     }
 
     /**
-     * What only people know of a Kafka cluster's clients; empty where nobody has said.
+     * What only people know of a cluster's clients; empty where nobody has said.
      *
      * @param orderMatters whether the order of records has to survive the move
      * @param consumersReadBoth whether consumers can read two clusters at a time
      * @param clientsReachBoth whether clients reach the networks of both sides
      * @param prefixedTopics whether they expect copied topics under names that begin with the source's
-     * @param quiet how long none of them may be seen at brokers that are to be given up
+     * @param quiet how long none of them may be seen at nodes that are to be given up
      */
     public record Clients(
             Optional<Boolean> orderMatters,

@@ -10,6 +10,7 @@ import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.CassandraStep.Preflight;
 import java.time.Instant;
 import java.util.Map;
@@ -54,6 +55,7 @@ class PreflightHandlerTest {
                         1,
                         now,
                         now,
-                        Optional.empty()));
+                        Optional.empty(),
+                        JsonNotes.empty()));
     }
 }

@@ -15,6 +15,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
@@ -167,7 +168,14 @@ class SettlementTest {
                 NOON,
                 new Actor("ada"));
         return new ClaimedStep(
-                run, plan, plan.steps().get(step), Direction.FORWARD, open, new JsonMemory(memory), Optional.empty());
+                run,
+                plan,
+                plan.steps().get(step),
+                Direction.FORWARD,
+                open,
+                new JsonMemory(memory),
+                JsonNotes.empty(),
+                Optional.empty());
     }
 
     private static PlannedStep planned(String id) {

@@ -19,11 +19,13 @@ import io.convoy.base.Digest;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
+import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.turns.NotedTriggers;
 import io.convoy.execution.turns.Turn;
@@ -75,6 +77,9 @@ class WebhookRunTest {
     ConfirmationStore confirmations;
 
     @Inject
+    NoteStore notes;
+
+    @Inject
     RunGuards guards;
 
     @Inject
@@ -113,7 +118,7 @@ class WebhookRunTest {
         Path url = Files.writeString(secrets.resolve("url"), automation.url() + "/cutover?token=hunter2");
         FrozenPlans plans = ignored -> plan(cluster, new SecretReference("file:" + url));
         RunLedger ledger = new MortalLedger(plans);
-        runner = new Runner(ledger, handlers, inventory, clock);
+        runner = new Runner(ledger, handlers, new DeletionGuards(List.of()), inventory, clock);
         runs = new Runs(store, confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
         run = QuarkusTransaction.requiringNew()
                 .call(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
@@ -304,7 +309,7 @@ class WebhookRunTest {
     private final class MortalLedger extends RunLedger {
 
         MortalLedger(FrozenPlans plans) {
-            super(store, confirmations, plans, triggers, guards);
+            super(store, confirmations, notes, plans, triggers, guards);
         }
 
         @Override

@@ -18,8 +18,10 @@ import io.convoy.execution.engine.RunMoves;
 import io.convoy.execution.engine.Runner;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.engine.ScriptedHandlers;
+import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.turns.NotedTriggers;
 import io.convoy.execution.turns.Turn;
@@ -71,8 +73,8 @@ public final class RunRig {
         clock = parts.clock;
         audit = parts.audit;
         plans = ignored -> plan;
-        ledger = new LedgerInTransactions(parts.confirmations);
-        runner = new Runner(ledger, scripts.handlers(), inventory, clock);
+        ledger = new LedgerInTransactions(parts.confirmations, parts.notes);
+        runner = new Runner(ledger, scripts.handlers(), new DeletionGuards(List.of()), inventory, clock);
         runs = new Runs(store, parts.confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
         run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();
@@ -84,6 +86,7 @@ public final class RunRig {
 
         private final RunStore store;
         private final ConfirmationStore confirmations;
+        private final NoteStore notes;
         private final RunGuards guards;
         private final InventoryStore inventory;
         private final InventoryImports imports;
@@ -93,6 +96,7 @@ public final class RunRig {
         Parts(
                 RunStore store,
                 ConfirmationStore confirmations,
+                NoteStore notes,
                 RunGuards guards,
                 InventoryStore inventory,
                 InventoryImports imports,
@@ -100,6 +104,7 @@ public final class RunRig {
                 ShiftedClock clock) {
             this.store = store;
             this.confirmations = confirmations;
+            this.notes = notes;
             this.guards = guards;
             this.inventory = inventory;
             this.imports = imports;
@@ -204,8 +209,8 @@ public final class RunRig {
     /** What the container's proxy does for the real one. */
     private final class LedgerInTransactions extends RunLedger {
 
-        LedgerInTransactions(ConfirmationStore confirmations) {
-            super(store, confirmations, plans, triggers, guards);
+        LedgerInTransactions(ConfirmationStore confirmations, NoteStore notes) {
+            super(store, confirmations, notes, plans, triggers, guards);
         }
 
         @Override

@@ -11,6 +11,7 @@ import io.convoy.execution.engine.ClaimedStep;
 import io.convoy.execution.engine.Settlement;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
@@ -84,7 +85,14 @@ class StallTest {
                 NOON,
                 new Actor("ada"));
         ClaimedStep work = new ClaimedStep(
-                run, plan, STEP, Direction.FORWARD, attempt, new JsonMemory(Optional.empty()), Optional.empty());
+                run,
+                plan,
+                STEP,
+                Direction.FORWARD,
+                attempt,
+                new JsonMemory(Optional.empty()),
+                JsonNotes.empty(),
+                Optional.empty());
         Outcome waiting = new Outcome.Waiting(progress, Duration.ofSeconds(2));
         RetryPolicy once = new RetryPolicy(1, Duration.ofSeconds(5), 2, Duration.ofMinutes(1));
         return Settlement.of(work, waiting, once, now);

@@ -5,7 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.Step;
 import java.time.Duration;
@@ -23,6 +29,7 @@ public final class StepDriver {
     private final Cluster cluster;
     private final Patience patience;
     private final Predicate<RuntimeException> endsAttempt;
+    private RunNotes notes = JsonNotes.empty();
     private Optional<String> memory = Optional.empty();
     private RunState.Direction direction = RunState.Direction.FORWARD;
     private Outcome last = Outcome.waiting("not begun", Duration.ZERO);
@@ -83,6 +90,47 @@ public final class StepDriver {
         direction = RunState.Direction.BACK;
     }
 
+    /** What the steps of this driver's run have kept so far. */
+    public RunNotes notes() {
+        return notes;
+    }
+
+    /** Begins another run, which has no notes. */
+    public void beginRun() {
+        notes = JsonNotes.empty();
+    }
+
+    /** Overrules the objections on which an outcome waits, as an operator would. */
+    public void overrule(Outcome outcome) {
+        assertThat(StepObjections.listIn(outcome))
+                .as("objections of %s", outcome)
+                .isNotEmpty();
+        StepObjections.listIn(outcome)
+                .forEach(objection -> Waiver.keep(notes, new Waiver(objection, "test", "test", Instant.now())));
+    }
+
+    /** Wraps a handler so that the guards are checked before each call, as at that position of a run. */
+    public static <S extends Step, M extends Record> StepHandler<S, M> guarded(
+            StepHandler<S, M> handler, Position position, DeletionGuard... guards) {
+        DeletionGuards all = new DeletionGuards(List.of(guards));
+        return new StepHandler<>() {
+            @Override
+            public Class<S> stepType() {
+                return handler.stepType();
+            }
+
+            @Override
+            public Class<M> memoryType() {
+                return handler.memoryType();
+            }
+
+            @Override
+            public Outcome advance(S step, StepContext context, StepMemory<M> memory) {
+                return all.check(step, position, context).orElseGet(() -> handler.advance(step, context, memory));
+            }
+        };
+    }
+
     /** What handlers have remembered is forgotten. */
     public void forget() {
         memory = Optional.empty();
@@ -91,7 +139,7 @@ public final class StepDriver {
     private <S extends Step, M extends Record> Outcome call(StepHandler<S, M> handler, S step) {
         Instant now = Instant.now();
         StepContext context =
-                new StepContext(RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty());
+                new StepContext(RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty(), notes);
         JsonMemory known = new JsonMemory(memory);
         try {
             last = handler.advance(step, context, known.as(handler.memoryType()).orElseThrow());

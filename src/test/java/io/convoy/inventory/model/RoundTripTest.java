@@ -214,7 +214,8 @@ class RoundTripTest {
                                         "ssl.key.password",
                                         "${env:KEY}",
                                         "zoo.cfg/dataDir",
-                                        "/data/${node.name}")));
+                                        "/data/${node.name}")),
+                random.nextBoolean() ? Map.of() : Map.of("group:nightly: 1", "no: it's #gone"));
     }
 
     private static Cutover webhook(Random random) {

@@ -68,6 +68,7 @@ public final class TargetBuilder {
                 like.clients(),
                 keyspaces,
                 mirrorWorkers,
-                provisioning);
+                provisioning,
+                like.waivers());
     }
 }

@@ -66,7 +66,15 @@ final class SimulatedLooks {
                 now)));
         asked = move.next(memory, now);
         StepContext context = new StepContext(
-                first.run(), first.step(), first.direction(), first.cluster(), 1, now, now, Optional.empty());
+                first.run(),
+                first.step(),
+                first.direction(),
+                first.cluster(),
+                1,
+                now,
+                now,
+                Optional.empty(),
+                first.notes());
         new ReassignmentRound(step, context, live, move.view(), throttling, memory)
                 .goOn(asked, move.progress(memory, now));
         return true;

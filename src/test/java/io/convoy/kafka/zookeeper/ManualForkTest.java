@@ -10,6 +10,7 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnusedConnections;
 import io.convoy.kafka.model.PaymentsView;
@@ -142,7 +143,8 @@ class ManualForkTest {
                 1,
                 START.plusSeconds(second),
                 START,
-                Optional.empty());
+                Optional.empty(),
+                JsonNotes.empty());
         return new ForkMetadataHandler(cluster -> new ByHand(), connections).advance(step, context, memory);
     }
 

@@ -5,6 +5,7 @@ import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
@@ -67,7 +68,8 @@ public final class TestSides implements KubernetesClusters {
                 1,
                 Instant.EPOCH,
                 Instant.EPOCH,
-                Optional.empty());
+                Optional.empty(),
+                JsonNotes.empty());
     }
 
     /** The cluster {@code orders} of that inventory. */

@@ -1,0 +1,73 @@
+package io.convoy.execution.guard;
+
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.notes.Waiver;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.Step;
+import io.quarkus.arc.All;
+import jakarta.inject.Singleton;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks every {@link DeletionGuard} that applies to a step. */
+@Singleton
+public class DeletionGuards {
+
+    private final List<DeletionGuard> guards;
+
+    public DeletionGuards(@All List<DeletionGuard> guards) {
+        // The container's order is undefined, and an override depends on which guard objects first.
+        this.guards = guards.stream()
+                .sorted(Comparator.comparing(guard -> guard.getClass().getName()))
+                .toList();
+    }
+
+    /** Returns the outcome of the first guard that does not let the step act. */
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        boolean isGuarded = false;
+        for (DeletionGuard guard : guards) {
+            Optional<StepObjection> risk = guard.findRisk(step, position);
+            isGuarded |= risk.isPresent();
+            if (risk.isEmpty() || isAccepted(risk.get(), context.notes())) {
+                continue;
+            }
+            // This verdict stands if the guard throws or only waits.
+            keepVerdict(position, context, List.of(risk.get()));
+            Optional<Outcome> obstacle = guard.check(step, position, context);
+            if (obstacle.isPresent()) {
+                List<StepObjection> named = StepObjections.listIn(obstacle.get()).stream()
+                        .filter(StepObjection::isLoss)
+                        .toList();
+                if (!named.isEmpty()) {
+                    keepVerdict(position, context, named);
+                }
+                return obstacle;
+            }
+        }
+        if (isGuarded) {
+            keepVerdict(position, context, List.of());
+        }
+        return Optional.empty();
+    }
+
+    /** Lists the losses that an override of the step has to name: those of the latest poll, or every risk if there was none. */
+    public List<StepObjection> listUnacceptedLosses(Step step, Position position, RunNotes notes) {
+        return notes.find(GuardVerdict.key(position), GuardVerdict.class)
+                .map(verdict -> verdict.losses().stream())
+                .orElseGet(() -> guards.stream().flatMap(guard -> guard.findRisk(step, position).stream()))
+                .filter(loss -> !isAccepted(loss, notes))
+                .toList();
+    }
+
+    private static boolean isAccepted(StepObjection loss, RunNotes notes) {
+        return Waiver.find(notes, StepObjection.Kind.LOSS, loss.name()).isPresent();
+    }
+
+    private static void keepVerdict(Position position, StepContext context, List<StepObjection> losses) {
+        context.notes().keep(GuardVerdict.key(position), new GuardVerdict(losses));
+    }
+}

@@ -1,0 +1,89 @@
+package io.convoy.execution.guard;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.StepId;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.notes.Waiver;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Progress;
+import io.convoy.execution.run.StepContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Stops a step on named objections, unless an operator has overruled each of them. */
+public final class StepObjections {
+
+    private StepObjections() {}
+
+    /**
+     * Returns the wait for the objections that still stand, with the commands that overrule them; empty if none stands.
+     *
+     * @param summary what is wrong, and how to correct it without overruling anything
+     */
+    public static Optional<Outcome> raise(
+            StepContext context, String summary, List<StepObjection> objections, Duration checkAgainAfter) {
+        List<StepObjection> standing = objections.stream()
+                .filter(objection -> !isOverruled(context, objection.kind(), objection.name()))
+                .toList();
+        if (standing.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> instructions = new ArrayList<>();
+        standing.forEach(objection -> instructions.add(objection.name() + ": " + objection.detail()));
+        String waivable = quoteNames(standing.stream().filter(objection -> !objection.isLoss()), " ");
+        if (!waivable.isEmpty()) {
+            instructions.add("To leave them out of the check: ./convoy waive "
+                    + context.cluster().name() + waivable + " --reason REASON");
+        }
+        List<StepObjection> losses =
+                standing.stream().filter(StepObjection::isLoss).toList();
+        if (!losses.isEmpty()) {
+            instructions.add("To continue and lose this data: "
+                    + overrideCommand(context.cluster().name(), context.step(), losses));
+        }
+        return Optional.of(new Outcome.NeedsOperator(
+                Progress.unmeasured(summary),
+                new OperatorRequest(OperatorRequest.Need.CORRECTION, instructions, Optional.of(standing)),
+                checkAgainAfter));
+    }
+
+    /** Tells whether the inventory or an operator has waived this name, for example {@code table:shop.carts}. */
+    public static boolean isWaived(StepContext context, String name) {
+        return isOverruled(context, StepObjection.Kind.WAIVABLE, name);
+    }
+
+    /** Lists the objections on which an outcome waits. */
+    public static List<StepObjection> listIn(Outcome outcome) {
+        return outcome instanceof Outcome.NeedsOperator needs
+                ? needs.request().objections().orElse(List.of())
+                : List.of();
+    }
+
+    public static String overrideCommand(ClusterName cluster, StepId step, List<StepObjection> losses) {
+        return "./convoy override " + cluster + " " + step + quoteNames(losses.stream(), " --lose ")
+                + " --reason REASON";
+    }
+
+    private static boolean isOverruled(StepContext context, StepObjection.Kind kind, String name) {
+        boolean isInInventory = kind == StepObjection.Kind.WAIVABLE
+                && context.cluster()
+                        .target()
+                        .filter(target -> target.waivers().containsKey(name))
+                        .isPresent();
+        return isInInventory || Waiver.find(context.notes(), kind, name).isPresent();
+    }
+
+    /** Clients choose their own names, so a name must stay text when the command is pasted into a shell. */
+    private static String quoteNames(Stream<StepObjection> objections, String prefix) {
+        return objections
+                .map(StepObjection::name)
+                .distinct()
+                .map(name -> prefix + (name.matches("[\\w.:@/=,+-]+") ? name : "'" + name.replace("'", "'\\''") + "'"))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,5 @@
+/** Repeats proofs before data is deleted, and lets operators waive named objections. Begin with {@link DeletionGuard}. */
+@NullMarked
+package io.convoy.execution.guard;
+
+import org.jspecify.annotations.NullMarked;

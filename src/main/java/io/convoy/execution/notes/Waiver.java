@@ -1,0 +1,20 @@
+package io.convoy.execution.notes;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** An operator's decision to overrule one objection for the rest of a run. */
+public record Waiver(StepObjection objection, String reason, String by, Instant at) {
+
+    public static void keep(RunNotes notes, Waiver waiver) {
+        notes.keep(key(waiver.objection().kind(), waiver.objection().name()), waiver);
+    }
+
+    public static Optional<Waiver> find(RunNotes notes, StepObjection.Kind kind, String name) {
+        return notes.find(key(kind, name), Waiver.class);
+    }
+
+    private static String key(StepObjection.Kind kind, String name) {
+        return "waiver/" + kind + "/" + name;
+    }
+}

@@ -1,0 +1,75 @@
+package io.convoy.execution.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.convoy.execution.notes.RunNotes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** A run's notes for the time of one poll or transaction. They are read when they are first needed. */
+public final class JsonNotes implements RunNotes {
+
+    private final Function<String, Map<String, String>> storedByPrefix;
+    private final Set<String> loadedPrefixes = new HashSet<>();
+    private final Map<String, String> stored = new HashMap<>();
+    private final Map<String, Optional<String>> changes = new HashMap<>();
+
+    /** @param storedByPrefix reads the stored JSON of the notes whose keys start with a prefix, by key */
+    public JsonNotes(Function<String, Map<String, String>> storedByPrefix) {
+        this.storedByPrefix = storedByPrefix;
+    }
+
+    /** Notes without a database behind them. */
+    public static JsonNotes empty() {
+        return new JsonNotes(prefix -> Map.of());
+    }
+
+    @Override
+    public synchronized <N extends Record> Optional<N> find(String key, Class<N> type) {
+        return Optional.ofNullable(current(key).get(key)).map(json -> read(json, type));
+    }
+
+    @Override
+    public synchronized <N extends Record> List<N> findAll(String prefix, Class<N> type) {
+        return current(prefix).values().stream().map(json -> read(json, type)).toList();
+    }
+
+    @Override
+    public synchronized void keep(String key, Record note) {
+        changes.put(key, Optional.of(JsonMemory.write(note)));
+    }
+
+    @Override
+    public synchronized void forget(String key) {
+        changes.put(key, Optional.empty());
+    }
+
+    /** The JSON to store by key; an empty value deletes the note. */
+    synchronized Map<String, Optional<String>> changes() {
+        return Map.copyOf(changes);
+    }
+
+    private Map<String, String> current(String prefix) {
+        if (loadedPrefixes.stream().noneMatch(prefix::startsWith)) {
+            stored.putAll(storedByPrefix.apply(prefix));
+            loadedPrefixes.add(prefix);
+        }
+        Map<String, String> current = new TreeMap<>(stored);
+        changes.forEach((key, json) -> current.compute(key, (same, before) -> json.orElse(null)));
+        current.keySet().removeIf(key -> !key.startsWith(prefix));
+        return current;
+    }
+
+    private static <N> N read(String json, Class<N> type) {
+        try {
+            return JsonMemory.read(json, type).orElseThrow();
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("A stored note of this run is not a valid " + type.getSimpleName(), e);
+        }
+    }
+}

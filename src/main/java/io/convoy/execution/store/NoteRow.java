@@ -1,0 +1,36 @@
+package io.convoy.execution.store;
+
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.EmbeddedId;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Table;
+import java.io.Serializable;
+import java.util.UUID;
+import org.hibernate.annotations.ColumnTransformer;
+
+/** A row of {@code run_note}. */
+@Entity
+@Table(name = "run_note")
+class NoteRow {
+
+    /** Identifies a note within its run. */
+    @Embeddable
+    record Key(
+            @Column(name = "run") UUID run,
+            @Column(name = "name") String name) implements Serializable {}
+
+    @EmbeddedId
+    Key key;
+
+    @Column
+    @ColumnTransformer(write = "cast(? as json)")
+    String note;
+
+    protected NoteRow() {}
+
+    NoteRow(Key key, String note) {
+        this.key = key;
+        this.note = note;
+    }
+}
