@@ -611,7 +611,7 @@ steps:
       step:
         step: deliver-hints
         datacenter: dc_new
-      why: "The copies are deleted with the new nodes. If clients have used these, they may still keep writes that an old node missed, and deliver them first."
+      why: "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas."
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
@@ -670,7 +670,7 @@ steps:
       step:
         step: gate
         question: Do all clients of orders use dc_old (contact points and local datacenter) and none of them dc_new any more?
-      why: "The clients move back to dc_old, whose data is up to date."
+      why: "The clients move back to dc_old. It may lack writes that it missed meanwhile, so both sides are compared before dc_new loses any replica."
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
@@ -714,7 +714,7 @@ steps:
       again: true
     undo:
       why: This step changes nothing.
-    why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. What no node can have missed since the first comparison is not compared again. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
+    why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
   - id: 320-point-of-no-return
@@ -725,7 +725,7 @@ steps:
       statement: "From here on dc_old no longer receives writes, and its nodes leave. Going back would be a new migration."
     undo:
       why: This is the point of no return.
-    why: Up to here a rollback costs only time. The next step makes the data of dc_old stale.
+    why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
   - id: 330-shrink-system_auth
@@ -786,7 +786,7 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
   - id: 370-withdraw-customers
@@ -801,7 +801,7 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
   - id: 380-withdraw-orders
@@ -816,7 +816,7 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
   - id: 390-withdraw-scratch
@@ -831,7 +831,7 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
   - id: 400-withdraw-witness
@@ -846,7 +846,7 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
   - id: 410-decommission-127.1.1.1

@@ -12,11 +12,11 @@ findings:
   - severity: WARNING
     subject: keyspace system_distributed
     message: "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows belong on other nodes: reads may miss rows until the following repair has ended."
-    remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it. If clients cannot tolerate missing rows, change and repair it yourself at a quiet time, with the clients at consistency ALL, and plan again."
+    remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it before and after. If clients cannot tolerate missing rows, change and repair it yourself at a quiet time, with the clients at consistency ALL, and plan again."
   - severity: WARNING
     subject: keyspace system_traces
     message: "It is on SimpleStrategy, which ignores datacenters. With replicas set per datacenter, rows belong on other nodes: reads may miss rows until the following repair has ended."
-    remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it. If clients cannot tolerate missing rows, change and repair it yourself at a quiet time, with the clients at consistency ALL, and plan again."
+    remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins and repairs it before and after. If clients cannot tolerate missing rows, change and repair it yourself at a quiet time, with the clients at consistency ALL, and plan again."
   - severity: WARNING
     subject: keyspace archive
     message: "It is on SimpleStrategy, which ignores datacenters."
@@ -237,7 +237,20 @@ steps:
     why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Changed and repaired now, no read ever meets an empty replica."
     expected: PT5S
     limit: PT15M
-  - id: 080-settle-system_distributed
+  - id: 080-repair-first-system_distributed
+    phase: safety
+    title: Repair system_distributed on its present replicas
+    apply:
+      step: repair-keyspace
+      keyspace: system_distributed
+      datacenters:
+        - dc_old
+    undo:
+      why: A repair only adds missing data to replicas.
+    why: "The next step may keep only one of a row's replicas. A write that this replica missed would be on no replica afterwards, and no later repair would find it."
+    expected: PT1M
+    limit: PT15M
+  - id: 090-settle-system_distributed
     phase: safety
     title: Set the replicas of system_distributed per datacenter
     apply:
@@ -252,7 +265,7 @@ steps:
     why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Changed and repaired now, no read ever meets an empty replica."
     expected: PT5S
     limit: PT15M
-  - id: 090-settle-repair-system_distributed
+  - id: 100-settle-repair-system_distributed
     phase: safety
     title: Repair system_distributed on its new replicas
     apply:
@@ -265,7 +278,20 @@ steps:
     why: "Until then its new replicas are empty, and logins may fail."
     expected: PT1M
     limit: PT15M
-  - id: 100-settle-system_traces
+  - id: 110-repair-first-system_traces
+    phase: safety
+    title: Repair system_traces on its present replicas
+    apply:
+      step: repair-keyspace
+      keyspace: system_traces
+      datacenters:
+        - dc_old
+    undo:
+      why: A repair only adds missing data to replicas.
+    why: "The next step may keep only one of a row's replicas. A write that this replica missed would be on no replica afterwards, and no later repair would find it."
+    expected: PT1M
+    limit: PT15M
+  - id: 120-settle-system_traces
     phase: safety
     title: Set the replicas of system_traces per datacenter
     apply:
@@ -280,7 +306,7 @@ steps:
     why: "k8ssandra-operator gives this keyspace three replicas in every datacenter as soon as the new cluster is there, without a repair. Changed and repaired now, no read ever meets an empty replica."
     expected: PT5S
     limit: PT15M
-  - id: 110-settle-repair-system_traces
+  - id: 130-settle-repair-system_traces
     phase: safety
     title: Repair system_traces on its new replicas
     apply:
@@ -293,7 +319,7 @@ steps:
     why: "Until then its new replicas are empty, and logins may fail."
     expected: PT1M
     limit: PT15M
-  - id: 120-settle-archive
+  - id: 140-settle-archive
     phase: safety
     title: Set the replicas of archive per datacenter
     apply:
@@ -315,7 +341,7 @@ steps:
     why: "SimpleStrategy ignores datacenters: the first node that joins anywhere would become a replica of rows that it does not have, and reads would miss them."
     expected: PT5S
     limit: PT15M
-  - id: 130-hold-system_distributed
+  - id: 150-hold-system_distributed
     phase: provision
     title: Keep system_distributed in the old datacenters only
     apply:
@@ -337,7 +363,7 @@ steps:
     why: "The new operator adds its own datacenter to this keyspace. This step is where a rollback takes that back, after the nodes were removed from the ring."
     expected: PT5S
     limit: PT15M
-  - id: 140-hold-system_traces
+  - id: 160-hold-system_traces
     phase: provision
     title: Keep system_traces in the old datacenters only
     apply:
@@ -359,7 +385,7 @@ steps:
     why: "The new operator adds its own datacenter to this keyspace. This step is where a rollback takes that back, after the nodes were removed from the ring."
     expected: PT5S
     limit: PT15M
-  - id: 150-no-dc_new
+  - id: 170-no-dc_new
     phase: provision
     title: Check that no node of dc_new is in the ring
     apply:
@@ -373,7 +399,7 @@ steps:
     why: Nodes that an earlier attempt has left in the ring would own ranges without having any data.
     expected: PT10S
     limit: PT15M
-  - id: 160-copy-secrets
+  - id: 180-copy-secrets
     phase: provision
     title: Copy the secrets that the cluster uses
     apply:
@@ -391,7 +417,7 @@ steps:
     why: Both sides share one table of roles. With another superuser's secret the new operator would change the roles of the running cluster.
     expected: PT10S
     limit: PT15M
-  - id: 170-apply-orders
+  - id: 190-apply-orders
     phase: provision
     title: Create the K8ssandraCluster orders with 3 nodes
     apply:
@@ -474,7 +500,7 @@ steps:
     why: "Its nodes find the old ones by additionalSeeds and join their ring. It names the old datacenters in externalDatacenters, so that its operator leaves them their replicas of system_auth. The operator fills no datacenter that is the first of its cluster; Convoy does that later."
     expected: PT9M
     limit: PT36M
-  - id: 180-join-dc_new
+  - id: 200-join-dc_new
     phase: provision
     title: Wait until all nodes of dc_new are in the ring
     apply:
@@ -489,7 +515,7 @@ steps:
     why: Replication may change only when every node of the new datacenter owns its ranges and agrees on the schema. A node that joins later would own ranges that count as copied but are not.
     expected: PT1M30S
     limit: PT15M
-  - id: 190-verify-login-dc_new
+  - id: 210-verify-login-dc_new
     phase: provision
     title: Check that the nodes of dc_new ask for a login
     apply:
@@ -504,7 +530,7 @@ steps:
     why: "A node without authentication lets any client read all tables through it, and it must not receive the password hashes in system_auth. Secured nodes admit no login yet; their other settings are compared when they have the roles."
     expected: PT10S
     limit: PT15M
-  - id: 200-check-ownership-dc_new
+  - id: 220-check-ownership-dc_new
     phase: provision
     title: Check that the nodes of dc_new own balanced shares
     apply:
@@ -516,7 +542,7 @@ steps:
     why: "A node's tokens cannot be changed once it has data. With few random tokens, the fullest node stores a multiple of the average."
     expected: PT10S
     limit: PT15M
-  - id: 210-preflight-dc_new
+  - id: 230-preflight-dc_new
     phase: provision
     title: Check the new nodes before anything is written to them
     apply:
@@ -528,7 +554,7 @@ steps:
     why: "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges as copied skips them and still reports success."
     expected: PT10S
     limit: PT15M
-  - id: 220-replicate-system_auth
+  - id: 240-replicate-system_auth
     phase: replication
     title: Replicate system_auth to dc_new as well
     apply:
@@ -544,7 +570,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 230-repair-system_auth
+  - id: 250-repair-system_auth
     phase: replication
     title: Repair system_auth over both datacenters
     apply:
@@ -558,7 +584,7 @@ steps:
     why: Until then the new nodes know no roles and refuse every login.
     expected: PT1M
     limit: PT15M
-  - id: 240-verify-settings-dc_new
+  - id: 260-verify-settings-dc_new
     phase: replication
     title: Compare the settings of dc_new with dc_old
     apply:
@@ -573,7 +599,7 @@ steps:
     why: "An order is only a request. A node with another authorizer, encryption, size limit or feature switch would open access, refuse requests or lose writes, so it must not get data."
     expected: PT10S
     limit: PT15M
-  - id: 250-replicate-system_distributed
+  - id: 270-replicate-system_distributed
     phase: replication
     title: Replicate system_distributed to dc_new as well
     apply:
@@ -589,7 +615,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 260-replicate-system_traces
+  - id: 280-replicate-system_traces
     phase: replication
     title: Replicate system_traces to dc_new as well
     apply:
@@ -605,7 +631,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 270-replicate-archive
+  - id: 290-replicate-archive
     phase: replication
     title: Replicate archive to dc_new as well
     apply:
@@ -628,7 +654,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 280-replicate-customers
+  - id: 300-replicate-customers
     phase: replication
     title: Replicate customers to dc_new as well
     apply:
@@ -651,7 +677,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 290-replicate-orders
+  - id: 310-replicate-orders
     phase: replication
     title: Replicate orders to dc_new as well
     apply:
@@ -674,7 +700,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 300-replicate-scratch
+  - id: 320-replicate-scratch
     phase: replication
     title: Replicate scratch to dc_new as well
     apply:
@@ -697,7 +723,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 310-replicate-witness
+  - id: 330-replicate-witness
     phase: replication
     title: Replicate witness to dc_new as well
     apply:
@@ -720,7 +746,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 320-freeze-schema
+  - id: 340-freeze-schema
     phase: freeze
     title: Block DROP and TRUNCATE of tables
     apply:
@@ -735,7 +761,7 @@ steps:
     why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed."
     expected: PT1M
     limit: PT6H
-  - id: 330-rebuild-dc_new
+  - id: 350-rebuild-dc_new
     phase: rebuild
     title: Copy every range to dc_new
     apply:
@@ -755,11 +781,11 @@ steps:
       step:
         step: deliver-hints
         datacenter: dc_new
-      why: "The copies are deleted with the new nodes. If clients have used these, they may still keep writes that an old node missed, and deliver them first."
+      why: "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas."
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
-  - id: 340-release-schema
+  - id: 360-release-schema
     phase: release
     title: Allow DROP and TRUNCATE again
     apply:
@@ -769,7 +795,7 @@ steps:
     why: Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both datacenters.
     expected: PT1M
     limit: PT15M
-  - id: 350-verify-dc_new
+  - id: 370-verify-dc_new
     phase: verification
     title: Compare dc_new with dc_old
     apply:
@@ -792,7 +818,7 @@ steps:
     why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
     expected: PT30S
     limit: PT15M
-  - id: 360-check-consistency
+  - id: 380-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
     apply:
@@ -804,7 +830,7 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 370-cutover
+  - id: 390-cutover
     phase: cutover
     title: Move all clients from dc_old to dc_new
     apply:
@@ -814,11 +840,11 @@ steps:
       step:
         step: gate
         question: Do all clients of orders use dc_old (contact points and local datacenter) and none of them dc_new any more?
-      why: "The clients move back to dc_old, whose data is up to date."
+      why: "The clients move back to dc_old. It may lack writes that it missed meanwhile, so both sides are compared before dc_new loses any replica."
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
-  - id: 380-prove-no-clients-dc_old
+  - id: 400-prove-no-clients-dc_old
     phase: cutover
     title: Check that no client is left on dc_old
     apply:
@@ -830,7 +856,7 @@ steps:
     why: "A forgotten client keeps working until the old nodes stop, and then fails. Two checks without any connection or request on the old nodes show that no client is left."
     expected: PT20S
     limit: PT24H
-  - id: 390-deliver-hints-dc_old
+  - id: 410-deliver-hints-dc_old
     phase: cutover
     title: Wait until dc_old has delivered its hints
     apply:
@@ -841,7 +867,7 @@ steps:
     why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
     expected: PT40S
     limit: PT24H
-  - id: 400-verify-again-dc_new
+  - id: 420-verify-again-dc_new
     phase: cutover
     title: Compare dc_new with dc_old again
     apply:
@@ -858,10 +884,10 @@ steps:
       again: true
     undo:
       why: This step changes nothing.
-    why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. What no node can have missed since the first comparison is not compared again. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
+    why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
-  - id: 410-point-of-no-return
+  - id: 430-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -869,10 +895,10 @@ steps:
       statement: "From here on dc_old no longer receives writes, and its nodes leave. Going back would be a new migration."
     undo:
       why: This is the point of no return.
-    why: Up to here a rollback costs only time. The next step makes the data of dc_old stale.
+    why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 420-detach-orders
+  - id: 440-detach-orders
     phase: retirement
     title: Remove the old datacenters from orders
     apply:
@@ -883,7 +909,7 @@ steps:
     why: "As long as externalDatacenters names dc_old, the new operator gives it back its replicas of system_auth after every change."
     expected: PT10S
     limit: PT15M
-  - id: 430-shrink-system_auth
+  - id: 450-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -899,7 +925,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 440-withdraw-system_distributed
+  - id: 460-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -914,7 +940,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 450-withdraw-system_traces
+  - id: 470-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -929,7 +955,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 460-withdraw-archive
+  - id: 480-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -941,10 +967,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 470-withdraw-customers
+  - id: 490-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -956,10 +982,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 480-withdraw-orders
+  - id: 500-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -971,10 +997,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 490-withdraw-scratch
+  - id: 510-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -986,10 +1012,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 500-withdraw-witness
+  - id: 520-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -1001,10 +1027,10 @@ steps:
           dc_new: 3
     undo:
       why: This step comes after the point of no return.
-    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
+    why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 510-decommission-127.1.1.1
+  - id: 530-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -1017,7 +1043,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 520-decommission-127.1.1.2
+  - id: 540-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -1030,7 +1056,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 530-decommission-127.1.1.3
+  - id: 550-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1043,7 +1069,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 540-withdraw-system_auth
+  - id: 560-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1058,7 +1084,7 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 550-retire-orders
+  - id: 570-retire-orders
     phase: retirement
     title: Mark the old K8ssandraCluster orders for deletion
     apply:
@@ -1081,7 +1107,7 @@ steps:
     why: "Its operators are still paused, so the deletion waits for them. When they run again, it is the first thing that they see; otherwise they would start the nodes anew, with outdated rows."
     expected: PT10S
     limit: PT15M
-  - id: 560-resume-operators
+  - id: 580-resume-operators
     phase: retirement
     title: Let the operators of the old side run again
     apply:
@@ -1096,7 +1122,7 @@ steps:
     why: "Only they can remove what they have made: a deletion waits for their finalizers."
     expected: PT30S
     limit: PT15M
-  - id: 570-clear-orders
+  - id: 590-clear-orders
     phase: retirement
     title: Wait until nothing is left of orders
     apply:
@@ -1109,7 +1135,7 @@ steps:
     why: "The volumes were protected at the beginning. Their data is outdated now, and costs money."
     expected: PT3M
     limit: PT168H
-  - id: 580-forget-rebuild-dc_new
+  - id: 600-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1120,7 +1146,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 590-await-reaper
+  - id: 610-await-reaper
     phase: aftercare
     title: Wait until Reaper runs on the new side
     apply:

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  *   <li>Provision: the new nodes are in the ring, empty.
  *   <li>Replication: system_auth first; afterwards every write reaches both datacenters.
  *   <li>Freeze, rebuild, release: the past is copied while no table can go.
- *   <li>Verification, cutover, point of no return: up to here the source has every row, so a rollback loses nothing.
+ *   <li>Verification, cutover, point of no return: up to here every write is sent to the source too, so the run can be rolled back.
  *   <li>Retirement: system_auth keeps one replica there until the last node has left.
  *   <li>Aftercare.
  * </ol>

@@ -1,15 +1,19 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.DatacenterMigration;
+import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.Cutover;
+import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.GeneralStep.Webhook;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.StepDraft;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The clients' way from one datacenter to the other: one by one, or all at once where they use lightweight transactions. These are
@@ -22,27 +26,93 @@ final class ClientMove {
                     + " connection or request on the old nodes show that no client is left.";
 
     private final DatacenterMigration move;
+    private final PlanningPolicy policy;
     private final String source;
     private final String target;
 
-    ClientMove(DatacenterMigration move) {
+    ClientMove(DatacenterMigration move, PlanningPolicy policy) {
         this.move = move;
+        this.policy = policy;
         this.source = move.source();
         this.target = move.targetName();
     }
 
     List<StepDraft> steps() {
         StepDraft proof = CutoverPhase.proof("prove-no-clients-", source, FORGOTTEN);
-        return move.hasTransactions()
-                ? List.of(stop(), proofOfStandstill(), finish(), start(), proof)
-                : List.of(go(), proof);
+        if (!move.hasTransactions()) {
+            return List.of(go(), proof);
+        }
+        // The undos are paired so that a rollback runs the same sequence with the sides exchanged.
+        return List.of(
+                compareBeforeStop(),
+                stop(),
+                proofOfStandstill(),
+                finish(),
+                deliverHints(),
+                compareInStandstill(),
+                start(),
+                proof.undoneBy(
+                        comparison(false),
+                        "The datacenters are compared before the clients stop, to keep their downtime short."));
+    }
+
+    private VerifyDatacenter comparison(boolean isStandstill) {
+        return new VerifyDatacenter(
+                target,
+                source,
+                move.comparedKeyspaces(),
+                policy.samples(move),
+                Optional.of(true),
+                isStandstill ? Optional.of(true) : Optional.empty());
+    }
+
+    private StepDraft compareBeforeStop() {
+        return compare("verify-before-stop-", " before the clients stop", false)
+                .because("Whatever is compared and repaired now does not prolong the clients' downtime.")
+                .notUndone("This step changes nothing.");
+    }
+
+    private StepDraft deliverHints() {
+        return StepDraft.of(
+                        CutoverPhase.PHASE,
+                        "deliver-commits-" + source,
+                        "Wait until " + source + " has delivered the last commits",
+                        new DeliverHints(source),
+                        CutoverPhase.APART.multipliedBy(2))
+                .because("A transaction at LOCAL_SERIAL does not wait for its commit to reach " + target
+                        + ". A commit that a new node missed is still a hint on an old node.")
+                .undoneBy(finishTransactions(), "Transactions in " + target + " are finished before clients go back.");
+    }
+
+    private StepDraft compareInStandstill() {
+        return compare("verify-standstill-", " while the clients are stopped", true)
+                .because(
+                        "If " + target
+                                + " lacked a commit, the same IF NOT EXISTS could succeed there a second time, and its later timestamp would hide that from every later comparison. Restart no node from the previous comparison until this one: everything would be compared again while the clients are down.")
+                .undoneBy(
+                        new ProveNoClients(target, CutoverPhase.APART),
+                        "No client starts on " + source + " again before the last one has left " + target + ".");
+    }
+
+    private StepDraft compare(String word, String moment, boolean isStandstill) {
+        return StepDraft.of(
+                        CutoverPhase.PHASE,
+                        word + target,
+                        "Compare " + target + " with " + source + moment,
+                        comparison(isStandstill),
+                        policy.pace().secondComparison(move))
+                .within(StepDraft.limit(policy.pace().comparison(move)));
     }
 
     private StepDraft go() {
         return draft("cutover", "Move all clients from " + source + " to " + target, go(source, target))
                 .because("The clients' owners do this: set contact points and local datacenter of every driver to "
                         + target + ". Both datacenters serve requests, so clients can move one by one.")
-                .undoneBy(go(target, source), "The clients move back to " + source + ", whose data is up to date.");
+                .undoneBy(
+                        go(target, source),
+                        "The clients move back to " + source
+                                + ". It may lack writes that it missed meanwhile, so both sides are compared before "
+                                + target + " loses any replica.");
     }
 
     private Step go(String from, String to) {
@@ -60,7 +130,7 @@ final class ClientMove {
                         + ", two IF NOT EXISTS for the same key could both succeed. The applications are down"
                         + " from here until they have started on "
                         + target + ": some minutes if the new configuration is prepared.")
-                .undoneBy(started(source), "The clients start on " + source + " again; its data is up to date.");
+                .undoneBy(started(source), "The clients start on " + source + " again.");
     }
 
     private StepDraft proofOfStandstill() {
@@ -69,23 +139,27 @@ final class ClientMove {
                         source,
                         "The first client may start on " + target + " only after the last one has left " + source + ".")
                 .undoneBy(
-                        new ProveNoClients(target, CutoverPhase.APART),
-                        "No client starts on " + source + " again before the last one has left " + target + ".");
+                        comparison(true),
+                        source + " must have every commit of " + target
+                                + " before the clients start there. If they never started on " + target
+                                + ", this undo can be overridden without risk.");
     }
 
-    /** On the way back the same holds the other way round, before the clients start again. */
+    private Step finishTransactions() {
+        return new FinishTransactions(List.of(source, target), move.comparedKeyspaces());
+    }
+
     private StepDraft finish() {
-        Step finish = new FinishTransactions(List.of(source, target), move.comparedKeyspaces());
         return StepDraft.of(
                         CutoverPhase.PHASE,
                         "finish-transactions",
                         "Finish lightweight transactions that were left half done",
-                        finish,
+                        finishTransactions(),
                         CutoverPhase.APART)
                 .because("If a client got no answer to a transaction, it may be accepted in " + source
                         + " and not yet be written. Only the next transaction there would write it, and from here on"
                         + " there is none.")
-                .undoneBy(finish, "Transactions in " + target + " are finished before clients go back.");
+                .undoneBy(new DeliverHints(target), "The new nodes deliver the commits that old ones missed.");
     }
 
     private StepDraft start() {

@@ -42,7 +42,7 @@ final class CutoverPhase {
         if (move.hasDatacenterLimits()) {
             steps.add(extendRoles());
         }
-        steps.addAll(new ClientMove(move).steps());
+        steps.addAll(new ClientMove(move, policy).steps());
         steps.addAll(List.of(hints(), verifyAgain()));
         return steps;
     }
@@ -120,8 +120,8 @@ final class CutoverPhase {
                 .within(StepDraft.limit(pace.comparison(move)))
                 .because("Moving the clients may have taken days. A new node that was down for longer than hints are"
                         + " kept (three hours) lacks the writes of that time, and the next steps remove the"
-                        + " copies that could repair it. What no node can have missed since the first comparison is not"
-                        + " compared again. If a node was restarted meanwhile, everything is, because it may have"
+                        + " copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node"
+                        + " reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have"
                         + " forgotten hints: then it takes as long as the first time.")
                 .notUndone("This step changes nothing.");
     }
@@ -138,8 +138,8 @@ final class CutoverPhase {
                                 + (one ? "receives writes, and its" : "receive writes, and their")
                                 + " nodes leave. Going back would be a new migration."),
                         PEOPLE)
-                .because(
-                        "Up to here a rollback costs only time. The next step makes the data of " + sources + " stale.")
+                .because("Up to here the run can be rolled back. The next step makes the data of " + sources
+                        + " stale. Convoy first checks that the plan moves every keyspace that has replicas there.")
                 .notUndone("This is the point of no return.")
                 .within(PEOPLE_AT_MOST);
     }

@@ -94,8 +94,7 @@ final class RebuildPhase {
                         + " finds it. " + pace.reckoned(move))
                 .undoneBy(
                         new DeliverHints(target),
-                        "The copies are deleted with the new nodes. If clients have used these, they may still keep"
-                                + " writes that an old node missed, and deliver them first.");
+                        "The new nodes first deliver their hints. If the run had passed the comparison, both sides are also compared before each keyspace loses its new replicas.");
     }
 
     private StepDraft release() {

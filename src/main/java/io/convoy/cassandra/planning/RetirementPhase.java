@@ -54,7 +54,10 @@ final class RetirementPhase {
         String title = "Remove " + move.source() + " from the replication of " + keyspace.name();
         return replication("withdraw-", title, keyspace, keyspace.moved())
                 .because("A node that is still a replica must stream its data away before it leaves, to nodes that"
-                        + " leave next. Without replicas each node leaves within seconds.");
+                        + " leave next. Without replicas each node leaves within seconds."
+                        + (move.comparedKeyspaces().contains(keyspace.name())
+                                ? " Convoy first checks that no hint is left and that the last comparison still holds."
+                                : ""));
     }
 
     private StepDraft withdrawLast(KeyspaceMove auth) {

@@ -50,6 +50,9 @@ final class SafetyPhase {
             move.together().stream().map(this::checkFiles).forEach(steps::add);
         }
         for (KeyspaceMove keyspace : move.keyspaces()) {
+            if (!keyspace.placementKept()) {
+                steps.add(repairBefore(keyspace));
+            }
             if (keyspace.isSystemAuth() || !keyspace.isSettled()) {
                 steps.add(settle(keyspace));
             }
@@ -165,16 +168,31 @@ final class SafetyPhase {
                 + " would move replicas to nodes that lack rows.";
     }
 
-    private StepDraft repair(KeyspaceMove keyspace) {
-        Duration expected = keyspace.isSystem()
+    private Duration repairDuration(KeyspaceMove keyspace) {
+        return keyspace.isSystem()
                 ? policy.pace().smallRepair()
                 : policy.pace().comparison(move).multipliedBy(2);
+    }
+
+    private StepDraft repairBefore(KeyspaceMove keyspace) {
+        return StepDraft.of(
+                        SAFETY,
+                        "repair-first-" + keyspace.name(),
+                        "Repair " + keyspace.name() + " on its present replicas",
+                        new RepairKeyspace(keyspace.name(), move.presentDatacenters()),
+                        repairDuration(keyspace))
+                .because(
+                        "The next step may keep only one of a row's replicas. A write that this replica missed would be on no replica afterwards, and no later repair would find it.")
+                .notUndone("A repair only adds missing data to replicas.");
+    }
+
+    private StepDraft repair(KeyspaceMove keyspace) {
         return StepDraft.of(
                         SAFETY,
                         "settle-repair-" + keyspace.name(),
                         "Repair " + keyspace.name() + " on its new replicas",
                         new RepairKeyspace(keyspace.name(), move.presentDatacenters()),
-                        expected)
+                        repairDuration(keyspace))
                 .because(
                         OperatorReplication.decides(keyspace.name(), move)
                                 ? "Until then its new replicas are empty, and logins may fail."

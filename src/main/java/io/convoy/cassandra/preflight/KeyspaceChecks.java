@@ -1,6 +1,7 @@
 package io.convoy.cassandra.preflight;
 
 import io.convoy.base.DurationWords;
+import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Target.KeyspaceWish;
@@ -29,6 +30,7 @@ final class KeyspaceChecks {
                 KeyspaceChecks::ofEachNode,
                 KeyspaceChecks::captured,
                 KeyspaceChecks::alreadyThere,
+                KeyspaceChecks::goneDatacenters,
                 KeyspaceChecks::simpleStrategy,
                 KeyspaceChecks::fewerNodesThanReplicas,
                 KeyspaceChecks::unknownWish,
@@ -87,6 +89,22 @@ final class KeyspaceChecks {
                                 + " from its replication, unless its nodes hold the data."));
     }
 
+    /** Cassandra refuses every ALTER KEYSPACE that names a datacenter without nodes, even with no replicas. */
+    private static Stream<Finding> goneDatacenters(DatacenterMigration move, Topology topology) {
+        return topology.keyspaces().stream()
+                .filter(keyspace -> keyspace.replication().isPerDatacenter())
+                .filter(keyspace -> !OperatorReplication.decides(keyspace.name(), move))
+                .flatMap(keyspace -> keyspace.replication().factors().keySet().stream()
+                        .filter(datacenter -> !move.allDatacenters().contains(datacenter))
+                        .filter(datacenter -> keyspace.replication().in(move.source()) > 0)
+                        .map(datacenter -> PreflightCheck.blocker(
+                                subject(keyspace.name()),
+                                "Its replication names " + datacenter
+                                        + ", which has no nodes. Cassandra refuses every change that keeps this name.",
+                                "Run ALTER KEYSPACE " + Cql.name(keyspace.name()) + " WITH replication = "
+                                        + Cql.map(keyspace.replication().without(datacenter)) + ", then plan again.")));
+    }
+
     private static Stream<Finding> simpleStrategy(DatacenterMigration move, Topology topology) {
         return move.keyspaces().stream()
                 .filter(keyspace -> keyspace.found().strategy().equals(Replication.SIMPLE))
@@ -106,7 +124,7 @@ final class KeyspaceChecks {
                         + " With replicas set per datacenter, rows belong on other nodes: reads may miss rows until"
                         + " the following repair has ended.",
                 planned
-                        + " and repairs it. If clients cannot tolerate missing rows, change and repair it yourself at"
+                        + " and repairs it before and after. If clients cannot tolerate missing rows, change and repair it yourself at"
                         + " a quiet time, with the clients at consistency ALL, and plan again.");
     }
 

@@ -71,7 +71,7 @@ record StandardRebuild(KubernetesMove move) implements PlatformPhases.Filler {
                         filling.expected().multipliedBy(turns))
                 .undoneBy(
                         new DeliverHints(target),
-                        "The copies are deleted with the new nodes, which first deliver writes that old ones missed.");
+                        "The new nodes deliver their hints before the rollback deletes their copies.");
     }
 
     private Datacenter planned(Filling filling) {

@@ -224,7 +224,8 @@ final class StepGlossary {
         say(
                 VerifyDatacenter.class,
                 s -> "A quorum read of " + codes(s.keyspaces()) + " returns the same data in " + code(s.datacenter())
-                        + " as in " + code(s.source()) + ", materialized views included"
+                        + " as in " + code(s.source())
+                        + (s.standstill().orElse(false) ? "" : ", materialized views included")
                         + s.percent().map(StepGlossary::samples).orElse("")
                         + (s.again().orElse(false)
                                 ? ". Only ranges with a replica that may have missed a write since the last comparison"

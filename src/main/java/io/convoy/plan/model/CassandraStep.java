@@ -138,17 +138,30 @@ public sealed interface CassandraStep extends Step {
      *
      * @param percent how much of a keyspace is compared, where that is not all
      * @param again whether only those ranges are compared of which a replica may have missed a write since the last comparison
+     * @param standstill whether clients are down meanwhile; counters and views, which no transaction reads, are then left to a later
+     *     comparison
      */
     record VerifyDatacenter(
             String datacenter,
             String source,
             List<String> keyspaces,
             Optional<Map<String, Integer>> percent,
-            Optional<Boolean> again)
+            Optional<Boolean> again,
+            Optional<Boolean> standstill)
             implements CassandraStep {
         public VerifyDatacenter {
             keyspaces = List.copyOf(keyspaces);
             percent = percent.map(TreeMap::new).map(Collections::unmodifiableMap);
+        }
+
+        /** A comparison while clients work. */
+        public VerifyDatacenter(
+                String datacenter,
+                String source,
+                List<String> keyspaces,
+                Optional<Map<String, Integer>> percent,
+                Optional<Boolean> again) {
+            this(datacenter, source, keyspaces, percent, again, Optional.empty());
         }
 
         /** Everything is compared. */

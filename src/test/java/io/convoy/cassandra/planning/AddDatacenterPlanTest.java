@@ -17,6 +17,7 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
@@ -227,9 +228,24 @@ public class AddDatacenterPlanTest {
         PlannedStep settle = ending(plan, "settle-system_distributed");
         assertThat(settle.undo().step()).isEmpty();
         assertThat(settle.undo().why()).contains("would move replicas to nodes that lack rows");
-        assertThat(ending(plan, "settle-repair-system_distributed")).isNotNull();
+        assertThat(plan.steps())
+                .containsSequence(
+                        ending(plan, "repair-first-system_distributed"),
+                        settle,
+                        ending(plan, "settle-repair-system_distributed"));
         assertThat(ending(plan, "settle-system_auth").undo().step())
                 .contains(ending(plan, "settle-system_auth").apply());
+    }
+
+    @Test
+    void aDatacenterWithoutNodesInAKeyspaceBlocksThePlan() {
+        Keyspace things = TestClusters.keyspace("things", TestClusters.perDatacenter("dc_old", 3, "analytics", 1));
+
+        ChangePlan plan = plan(RingMaker.healthy().keyspaces(things).made());
+
+        assertThat(plan.isBlocked()).isTrue();
+        assertThat(plan.findings().get(0).message()).contains("analytics");
+        assertThat(plan.findings().get(0).remedy()).contains("ALTER KEYSPACE").doesNotContain("analytics");
     }
 
     @Test
@@ -271,15 +287,31 @@ public class AddDatacenterPlanTest {
                 .extracting(step -> step.id().value().substring(4))
                 .containsExactly(
                         "check-consistency",
+                        "verify-before-stop-dc_new",
                         "stop-clients",
                         "prove-standstill-dc_old",
                         "finish-transactions",
+                        "deliver-commits-dc_old",
+                        "verify-standstill-dc_new",
                         "start-clients",
                         "prove-no-clients-dc_old",
                         "deliver-hints-dc_old",
                         "verify-again-dc_new");
-        assertThat(cutover.get(2).undo().step()).contains(new ProveNoClients("dc_new", Duration.ofSeconds(10)));
-        assertThat(cutover.get(1).why()).contains("The applications are down from here");
+        List<Step> undos = new ArrayList<>(
+                cutover.stream().flatMap(step -> step.undo().step().stream()).toList());
+        Collections.reverse(undos);
+        assertThat(undos)
+                .extracting(Step::tag)
+                .containsExactly(
+                        "verify-datacenter",
+                        "gate",
+                        "prove-no-clients",
+                        "finish-transactions",
+                        "deliver-hints",
+                        "verify-datacenter",
+                        "gate");
+        assertThat(undos).contains(new ProveNoClients("dc_new", Duration.ofSeconds(10)), new DeliverHints("dc_new"));
+        assertThat(cutover.get(2).why()).contains("The applications are down from here");
         assertThat(plan.facts()).contains(new Fact("clients.transactions", "lightweight transactions", BINDING));
     }
 
