@@ -1,7 +1,13 @@
 package io.convoy.evidence;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.execution.notes.Leftover;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.notes.StepOverride;
+import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Direction;
@@ -30,6 +36,9 @@ import java.util.stream.Collectors;
  * @param ended empty while the run goes on
  * @param approvals of the plan that was carried out, the first one first
  * @param decisions of people during the run, in their order
+ * @param measurements the oldest first; the JSON omits an empty list, so that the digests of older evidence stay the same
+ * @param losses that operators have accepted by name; omitted likewise
+ * @param left what an abandoned run leaves to the operator; omitted likewise
  */
 record Evidence(
         String cluster,
@@ -42,7 +51,13 @@ record Evidence(
         Plan plan,
         List<Word> approvals,
         List<Proof> steps,
-        List<Word> decisions) {
+        List<Word> decisions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Measurement> measurements,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Word> losses,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Leftover> left) {
+
+    /** The status of a step or undo that an operator has marked as done by hand. */
+    static final String OVERRIDDEN = "OVERRIDDEN";
 
     /** Steps that change nothing: they are done when what they claim was seen. */
     private static final Set<String> CHECKS = Set.of(
@@ -95,9 +110,13 @@ record Evidence(
         approvals = List.copyOf(approvals);
         steps = List.copyOf(steps);
         decisions = List.copyOf(decisions);
+        measurements = List.copyOf(measurements);
+        losses = List.copyOf(losses);
+        left = List.copyOf(left);
     }
 
-    static Evidence of(RunReport report, PlanDocument document, List<Approval> approvals, List<Word> decisions) {
+    static Evidence of(
+            RunReport report, PlanDocument document, List<Approval> approvals, List<Word> decisions, RunNotes notes) {
         Run run = report.run();
         Map<StepId, StepText> words = document.chapters().stream()
                 .flatMap(chapter -> chapter.groups().stream())
@@ -125,25 +144,43 @@ record Evidence(
                         .filter(step -> !step.attempts().isEmpty())
                         .map(step -> proof(
                                 step,
-                                Optional.ofNullable(words.get(step.planned().id()))))
+                                Optional.ofNullable(words.get(step.planned().id())),
+                                notes))
                         .toList(),
-                decisions);
+                decisions,
+                notes.listMeasurements(),
+                Waiver.listIn(notes).stream()
+                        .filter(waiver -> waiver.objection().isLoss())
+                        .map(waiver -> new Word(
+                                waiver.at(),
+                                waiver.by(),
+                                waiver.objection().name() + ": "
+                                        + waiver.objection().detail(),
+                                waiver.reason()))
+                        .toList(),
+                Leftover.listIn(notes));
     }
 
-    private static Proof proof(StepReport step, Optional<StepText> words) {
+    private static Proof proof(StepReport step, Optional<StepText> words, RunNotes notes) {
         List<Attempt> attempts = step.attempts();
         Attempt last = attempts.get(attempts.size() - 1);
         List<Attempt> own = attempts.stream()
                 .filter(attempt -> attempt.direction() == last.direction())
                 .toList();
+        boolean isOverridden = StepOverride.find(
+                        notes, last.step(), last.direction().name())
+                .filter(StepOverride::applied)
+                .isPresent();
         return new Proof(
                 step.planned().id(),
                 step.planned().phase(),
                 step.planned().title(),
-                words.flatMap(text -> last.direction() == Direction.BACK ? text.undone() : Optional.of(text.result()))
+                words.filter(text -> !isOverridden)
+                        .flatMap(
+                                text -> last.direction() == Direction.BACK ? text.undone() : Optional.of(text.result()))
                         .orElse(""),
                 isCheck(step.planned().apply()),
-                step.status().name(),
+                isOverridden ? OVERRIDDEN : step.status().name(),
                 last.endedAt(),
                 last.endedAt()
                         .map(end -> Duration.between(own.get(0).startedAt(), end))

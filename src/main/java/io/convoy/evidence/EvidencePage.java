@@ -6,9 +6,13 @@ import static io.convoy.plan.form.MarkedText.html;
 import io.convoy.base.DurationWords;
 import io.convoy.evidence.Evidence.Proof;
 import io.convoy.evidence.Evidence.Word;
+import io.convoy.execution.notes.Leftover;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.inventory.model.Counted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Evidence as a page that stands alone: to be kept as a file, printed, and handed to a customer or an auditor. */
 public final class EvidencePage {
@@ -40,7 +44,12 @@ public final class EvidencePage {
     public static String body(EvidenceDocument document) {
         EvidencePage page = new EvidencePage(document);
         page.summary();
+        page.leftovers();
+        if (!document.evidence().losses().isEmpty()) {
+            page.words("Losses that were accepted", document.evidence().losses());
+        }
         page.checks();
+        page.measurements();
         page.words("Decisions of people", evidenceWords(document.evidence()));
         page.steps();
         return page.page.toString();
@@ -75,11 +84,53 @@ public final class EvidencePage {
 
     private String outcome() {
         return evidence.hasMoved()
-                ? "<strong>Moved.</strong> Every step below was done and seen to be done."
+                ? "<strong>Moved.</strong> " + reservations()
                 : "<strong>"
                         + escaped(evidence.outcome()
                                 .toLowerCase(java.util.Locale.ROOT)
                                 .replace('_', ' ')) + "</strong>";
+    }
+
+    private String reservations() {
+        long overridden = evidence.steps().stream()
+                .filter(step -> step.status().equals(Evidence.OVERRIDDEN))
+                .count();
+        return (evidence.losses().isEmpty() ? "" : "<strong>An operator accepted a loss of data.</strong> ")
+                + (overridden == 0
+                        ? ""
+                        : "<strong>Marked as done by hand, and not checked: " + Counted.of(overridden, "step")
+                                + ".</strong> ")
+                + "This report covers only what the checks and measurements below state.";
+    }
+
+    private void leftovers() {
+        if (!evidence.left().isEmpty()) {
+            line("<h2>What is left</h2>");
+            line(list(evidence.left().stream().map(Leftover::text).toList()));
+        }
+    }
+
+    private void measurements() {
+        if (evidence.measurements().isEmpty()) {
+            return;
+        }
+        line("<h2>What was measured</h2>");
+        for (Measurement measurement : evidence.measurements()) {
+            line("<h3>" + escaped(measurement.title()) + "</h3>");
+            line("<p class=\"dim\">" + moment(measurement.at()) + ". " + escaped(measurement.method()) + "</p>");
+            if (!measurement.rows().isEmpty()) {
+                line("<table><thead>" + row("th", measurement.columns()) + "</thead><tbody>");
+                measurement.rows().forEach(cells -> line(row("td", cells)));
+                line("</tbody></table>");
+            }
+            measurement.unobserved().forEach(gap -> line("<p><strong>Not observed:</strong> " + escaped(gap) + "</p>"));
+        }
+    }
+
+    private static String row(String tag, List<String> cells) {
+        return cells.stream()
+                .map(cell -> "<" + tag + ">" + escaped(cell) + "</" + tag + ">")
+                .collect(Collectors.joining("", "<tr>", "</tr>"));
     }
 
     private void checks() {

@@ -11,6 +11,7 @@ import io.convoy.base.Refusal;
 import io.convoy.evidence.Evidence.Word;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.run.Run;
+import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunReport;
 import io.convoy.plan.form.PlanDocument;
 import io.convoy.plan.review.Plans;
@@ -34,6 +35,10 @@ public class EvidenceReports {
     /** What people decide in a run, and what they are told that others have changed. */
     private static final Set<String> DECISIONS = Set.of(
             "step.confirmed",
+            "step.overridden",
+            "step.loss-accepted",
+            "step.waived",
+            "run.abandoned",
             "run.asked-to-pause",
             "run.asked-to-roll-back",
             "run.paused",
@@ -44,8 +49,10 @@ public class EvidenceReports {
     private final Runs runs;
     private final Plans plans;
     private final AuditLog audit;
+    private final NoteStore notes;
 
-    EvidenceReports(Runs runs, Plans plans, AuditLog audit) {
+    EvidenceReports(Runs runs, Plans plans, AuditLog audit, NoteStore notes) {
+        this.notes = notes;
         this.runs = runs;
         this.plans = plans;
         this.audit = audit;
@@ -77,7 +84,8 @@ public class EvidenceReports {
                 plans.approvals(run.cluster()).stream()
                         .sorted(Comparator.comparing(approval -> approval.at()))
                         .toList(),
-                decisions(run));
+                decisions(run),
+                notes.open(run.id()));
     }
 
     private void record(EvidenceDocument document, Actor by) {
@@ -117,14 +125,17 @@ public class EvidenceReports {
             return Optional.empty();
         }
         String step = details.path("step").asText();
-        String what = entry.act().act() + (step.isEmpty() ? "" : " " + step);
-        String comment = details.path("comment").asText(details.path("reason").asText(differences(details)));
+        String overruled = join(details, "overruled");
+        String what = entry.act().act()
+                + (step.isEmpty() ? "" : " " + step)
+                + (overruled.isEmpty() ? "" : " (" + overruled + ")");
+        String comment = details.path("comment").asText(details.path("reason").asText(join(details, "differences")));
         return Optional.of(new Word(entry.act().at(), entry.act().actor().name(), what, comment));
     }
 
-    private static String differences(JsonNode details) {
+    private static String join(JsonNode details, String key) {
         List<String> told = new ArrayList<>();
-        details.path("differences").forEach(difference -> told.add(difference.asText()));
+        details.path(key).forEach(item -> told.add(item.asText()));
         return String.join("; ", told);
     }
 

@@ -23,7 +23,7 @@ public final class TokensForTests {
         return made(name, roles).then().statusCode(201).extract().path("token");
     }
 
-    static RequestSpecification with(String token) {
+    public static RequestSpecification with(String token) {
         return given().header("Authorization", "Bearer " + token);
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decisions that take two people, in the environments that the configuration names: who had a plan made does not approve it, who
- * approved it neither starts the cluster nor confirms its point of no return.
+ * approved it neither starts the cluster, confirms its point of no return, nor departs from it by an override.
  */
 @ApplicationScoped
 public class FourEyes {
@@ -77,16 +77,24 @@ public class FourEyes {
 
     /** Before the caller answers a step of a run. */
     public void beforeAnswer(Run run, StepId step) {
-        if (!takesTwo(run.cluster()) || !isPointOfNoReturn(run, step)) {
-            return;
+        if (takesTwo(run.cluster()) && isPointOfNoReturn(run, step)) {
+            refuseApprover(run, Permission.GATE_ANSWER, "confirm its point of no return");
         }
+    }
+
+    /** Before the caller overrides a step of a run, waives a check or abandons the run. */
+    public void beforeOverride(Run run) {
+        if (takesTwo(run.cluster())) {
+            refuseApprover(run, Permission.MOVE_OVERRIDE, "override, waive or abandon");
+        }
+    }
+
+    private void refuseApprover(Run run, Permission permission, String action) {
         plans.approvals(run.cluster()).stream()
                 .filter(approval -> approval.revision() == run.planRevision())
                 .findFirst()
-                .ifPresent(approval -> refuse(
-                        Permission.GATE_ANSWER,
-                        approval.by(),
-                        "You approved this plan: someone else must confirm its point of no return"));
+                .ifPresent(approval ->
+                        refuse(permission, approval.by(), "You approved this plan: someone else must " + action));
     }
 
     private boolean isPointOfNoReturn(Run run, StepId step) {

@@ -18,7 +18,8 @@ public final class RunStates {
             "ROLLING_BACK",
             "NEEDS_ATTENTION",
             "SUCCEEDED",
-            "ROLLED_BACK");
+            "ROLLED_BACK",
+            "ABANDONED");
 
     private RunStates() {}
 

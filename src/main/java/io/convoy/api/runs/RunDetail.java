@@ -2,20 +2,27 @@ package io.convoy.api.runs;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.convoy.api.http.CallerRights;
+import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.store.RunReport;
 import java.time.Instant;
 import java.util.List;
 
-/** A run with each of its steps. */
-record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps) {
+/**
+ * A run with each of its steps.
+ *
+ * @param left what an abandoned run leaves to the operator; empty for all others
+ */
+record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps, List<Leftover> left) {
 
     public RunDetail {
         steps = List.copyOf(steps);
+        left = List.copyOf(left);
     }
 
-    static RunDetail of(RunReport report, CallerRights rights, Instant now) {
+    static RunDetail of(RunReport report, List<Leftover> left, CallerRights rights, Instant now) {
         return new RunDetail(
                 RunSummary.of(report.run(), rights),
-                report.steps().stream().map(step -> StepView.of(step, now)).toList());
+                report.steps().stream().map(step -> StepView.of(step, now)).toList(),
+                left);
     }
 }

@@ -55,7 +55,7 @@ public class RunOrders {
         runs.confirm(run, step, comment, caller.actor());
     }
 
-    private static String checked(String text) {
+    static String checked(String text) {
         if (text.length() > LONGEST_REASON) {
             throw Refusal.invalidAt("/reason", "A reason has at most " + LONGEST_REASON + " characters");
         }

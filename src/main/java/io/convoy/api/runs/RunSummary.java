@@ -7,7 +7,7 @@ import java.time.Instant;
 /**
  * A run in a list.
  *
- * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED or ROLLED_BACK
+ * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED, ROLLED_BACK or ABANDONED
  * @param reason what a person wants to know besides the state; may be empty
  */
 record RunSummary(

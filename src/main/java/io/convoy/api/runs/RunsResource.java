@@ -7,7 +7,9 @@ import io.convoy.api.http.Paging;
 import io.convoy.api.inventory.RunStates;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.execution.engine.RunAbandonment;
 import io.convoy.execution.engine.Runs;
+import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -16,6 +18,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.time.Clock;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +29,22 @@ class RunsResource {
 
     private final Runs runs;
     private final RunOrders orders;
+    private final OverrideOrders overrides;
+    private final RunAbandonment abandonment;
     private final CallerRights rights;
     private final Clock clock;
 
-    RunsResource(Runs runs, RunOrders orders, CallerRights rights, Clock clock) {
+    RunsResource(
+            Runs runs,
+            RunOrders orders,
+            OverrideOrders overrides,
+            RunAbandonment abandonment,
+            CallerRights rights,
+            Clock clock) {
         this.runs = runs;
         this.orders = orders;
+        this.overrides = overrides;
+        this.abandonment = abandonment;
         this.rights = rights;
         this.clock = clock;
     }
@@ -64,7 +77,8 @@ class RunsResource {
     @Path("/{id}")
     @Operation(summary = "One run with its steps, attempts, progress and evidence")
     public RunDetail get(@PathParam("id") String id) {
-        return RunDetail.of(runs.report(RunId.parse(id)), rights, clock.instant());
+        RunReport report = runs.report(RunId.parse(id));
+        return RunDetail.of(report, abandonment.listLeftovers(report.run()), rights, clock.instant());
     }
 
     /** Why somebody wants something of a run; kept in the audit record. */
@@ -121,6 +135,54 @@ class RunsResource {
             @PathParam("id") String id, @PathParam("step") String step, @Nullable Confirmation confirmation) {
         String comment = confirmation == null || confirmation.comment() == null ? "" : confirmation.comment();
         orders.confirm(RunId.parse(id), StepId.parse(step), comment);
+        return get(id);
+    }
+
+    /**
+     * The body of an override.
+     *
+     * @param lose the names of exactly the losses to which a guard objects
+     */
+    public record OverrideRequest(
+            @Nullable String reason, @Nullable List<String> lose) {}
+
+    @POST
+    @Needs(Permission.MOVE_OVERRIDE)
+    @Path("/{id}/steps/{step}/override")
+    @Operation(
+            summary =
+                    "Mark the current step or its undo as done by hand. 409 if a guard objects, unless 'lose' names exactly what will be lost")
+    public RunDetail override(
+            @PathParam("id") String id, @PathParam("step") String step, @Nullable OverrideRequest request) {
+        OverrideRequest given = request == null ? new OverrideRequest(null, null) : request;
+        overrides.override(RunId.parse(id), StepId.parse(step), given.lose(), given.reason());
+        return get(id);
+    }
+
+    /**
+     * The body of a waiver.
+     *
+     * @param names as in the objections of the current step, for example {@code group:reports}
+     */
+    public record WaiverRequest(
+            @Nullable String reason, @Nullable List<String> names) {}
+
+    @POST
+    @Needs(Permission.MOVE_OVERRIDE)
+    @Path("/{id}/waivers")
+    @Operation(summary = "Leave named clients, groups or tables out of the run's checks")
+    public RunDetail waive(@PathParam("id") String id, @Nullable WaiverRequest request) {
+        WaiverRequest given = request == null ? new WaiverRequest(null, null) : request;
+        overrides.waive(RunId.parse(id), given.names(), given.reason());
+        return get(id);
+    }
+
+    @POST
+    @Needs(Permission.MOVE_OVERRIDE)
+    @Path("/{id}/abandon")
+    @Operation(summary = "End a run where it stands, release its leases and list what is left. Nothing is deleted")
+    public RunDetail abandon(@PathParam("id") String id, @Nullable Reason reason) {
+        overrides.abandon(RunId.parse(id), Reason.of(reason));
         return get(id);
     }
 }

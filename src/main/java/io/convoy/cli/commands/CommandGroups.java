@@ -20,7 +20,18 @@ final class CommandGroups implements IHelpSectionRenderer {
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "diff")),
             Map.entry("New nodes", List.of("orders", "provisioner")),
             Map.entry("The program", List.of("program", "wave", "calendar", "hold", "release", "skip")),
-            Map.entry("Runs", List.of("watch", "pause", "resume", "answer", "retry", "rollback")));
+            Map.entry(
+                    "Runs",
+                    List.of(
+                            "watch",
+                            "pause",
+                            "resume",
+                            "answer",
+                            "retry",
+                            "rollback",
+                            "waive",
+                            "override",
+                            "abandon")));
 
     @Override
     public String render(Help help) {

@@ -27,6 +27,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 final class EvidenceCommand implements Callable<Integer> {
 
+    private static final int MOST_ROWS = 10;
+
     @Parameters(paramLabel = "CLUSTER")
     String cluster;
 
@@ -65,6 +67,19 @@ final class EvidenceCommand implements Callable<Integer> {
         evidence.path("approvals")
                 .forEach(word ->
                         lines.add("Approved by " + word.path("by").asText() + ", " + Times.minute(word.path("at"))));
+        evidence.path("losses")
+                .forEach(loss -> lines.add("Loss accepted by " + loss.path("by").asText() + ": "
+                        + loss.path("what").asText() + " ("
+                        + loss.path("comment").asText() + ")"));
+        evidence.path("decisions").forEach(decision -> {
+            if (decision.path("what").asText().matches("(?s)step\\.(overridden|waived) .*")) {
+                lines.add(decision.path("by").asText() + ": "
+                        + decision.path("what").asText() + " ("
+                        + decision.path("comment").asText() + ")");
+            }
+        });
+        evidence.path("left")
+                .forEach(leftover -> lines.add("Left: " + leftover.path("text").asText()));
         for (JsonNode step : evidence.path("steps")) {
             if (step.path("check").asBoolean() && step.path("status").asText().equals("DONE")) {
                 lines.add("");
@@ -72,6 +87,26 @@ final class EvidenceCommand implements Callable<Integer> {
                 step.path("seen").forEach(note -> lines.add("  " + note.asText()));
             }
         }
+        evidence.path("measurements").forEach(measurement -> lines.addAll(describe(measurement)));
+        return lines;
+    }
+
+    private static List<String> describe(JsonNode measurement) {
+        List<String> lines = new ArrayList<>(
+                List.of("", measurement.path("title").asText() + " (" + Times.minute(measurement.path("at")) + ")"));
+        JsonNode rows = measurement.path("rows");
+        for (int i = 0; i < Math.min(rows.size(), MOST_ROWS); i++) {
+            List<String> cells = new ArrayList<>();
+            for (int column = 0; column < rows.get(i).size(); column++) {
+                cells.add(measurement.path("columns").path(column).asText() + ": "
+                        + rows.get(i).get(column).asText());
+            }
+            lines.add("  " + String.join("; ", cells));
+        }
+        if (rows.size() > MOST_ROWS) {
+            lines.add("  and " + (rows.size() - MOST_ROWS) + " more; --save writes all");
+        }
+        measurement.path("unobserved").forEach(gap -> lines.add("  Not observed: " + gap.asText()));
         return lines;
     }
 }

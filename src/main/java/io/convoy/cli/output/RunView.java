@@ -15,7 +15,8 @@ import java.util.stream.StreamSupport;
 /** Questions about a run as the API tells it. */
 public final class RunView {
 
-    private static final Set<String> STANDING = Set.of("SUCCEEDED", "ROLLED_BACK", "NEEDS_ATTENTION", "PAUSED");
+    private static final Set<String> STANDING =
+            Set.of("SUCCEEDED", "ROLLED_BACK", "ABANDONED", "NEEDS_ATTENTION", "PAUSED");
 
     private static final Set<String> ENDED = Set.of("SUCCEEDED", "ROLLED_BACK");
 
@@ -68,7 +69,7 @@ public final class RunView {
         return STANDING.contains(run.path("state").asText());
     }
 
-    /** Whether it has come to one of its two ends, and needs nobody. */
+    /** Whether it has succeeded or is rolled back; an abandoned run leaves work to the operator. */
     public static boolean ended(JsonNode run) {
         return ENDED.contains(run.path("state").asText());
     }

@@ -20,7 +20,7 @@ final class MeantRun {
             Column.at("state", "/state"),
             Column.at("reason", "/reason"));
 
-    @Parameters(paramLabel = "RUN", description = "The name of its cluster, or the run's id.")
+    @Parameters(index = "0", paramLabel = "RUN", description = "The name of its cluster, or the run's id.")
     String run;
 
     @Option(names = "--wait", description = "Follow it until it ends or needs attention.")

@@ -1,5 +1,6 @@
 package io.convoy.execution.engine;
 
+import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Direction;
@@ -24,7 +25,8 @@ public record ClaimedStep(
         Attempt attempt,
         JsonMemory memory,
         JsonNotes notes,
-        Optional<String> confirmation) {
+        Optional<String> confirmation,
+        Optional<StepOverride> override) {
 
     /** What is to be brought about: the step, or its undo on the way back. */
     Step step() {

@@ -2,6 +2,7 @@ package io.convoy.execution.engine;
 
 import io.convoy.base.Actor;
 import io.convoy.base.RunId;
+import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Run;
@@ -11,6 +12,7 @@ import io.convoy.execution.run.UpcomingStep;
 import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.turns.Turn;
@@ -105,8 +107,11 @@ public class RunLedger {
         Optional<String> answer =
                 confirmations.commentOf(new ConfirmationStore.Asked(run.id(), planned.id(), ahead.direction()));
         JsonMemory memory = store.memory(run.id(), planned.id(), ahead.direction());
+        JsonNotes kept = notes.open(run.id());
+        Optional<StepOverride> override =
+                StepOverride.find(kept, planned.id(), ahead.direction().name());
         return new ClaimedStep(
-                present, seen.plan(), planned, ahead.direction(), attempt, memory, notes.open(run.id()), answer);
+                present, seen.plan(), planned, ahead.direction(), attempt, memory, kept, answer, override);
     }
 
     private static Map<String, ?> begun(UpcomingStep ahead, Attempt attempt) {

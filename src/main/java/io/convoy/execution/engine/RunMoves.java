@@ -1,6 +1,8 @@
 package io.convoy.execution.engine;
 
 import io.convoy.base.Actor;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunRequest;
@@ -10,6 +12,7 @@ import io.convoy.execution.turns.Turns;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -63,6 +66,29 @@ public class RunMoves {
                 "run.asked-to-" + request.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 run,
                 reason);
+    }
+
+    /** Reads the run once the caller is serialised with its polls and with other operators. The run is polled soon afterwards. */
+    Run lock(RunId id) {
+        if (store.count("id", id.value()) == 0) {
+            throw Refusal.notFound("There is no run " + id);
+        }
+        triggers.nudge(id);
+        return store.findRun(id).orElseThrow();
+    }
+
+    /** Records a decision about the current step, and continues a run that stands still. */
+    Run decide(Run run, String act, Map<String, ?> details, Actor by) {
+        guards.audit(by, act, run, details);
+        return run.state() instanceof RunState.Active at && !at.isDriven() ? drive(run, at.goesOn(), "", by) : run;
+    }
+
+    /** Ends the run at once. The outcome of a poll that is under way is refused by its epoch. */
+    Run abandon(Run run, String reason, List<String> left, Actor by) {
+        triggers.remove(run.id());
+        Run ended = store.write(run, new RunState.Abandoned("Abandoned by " + by + ": " + reason), clock.instant());
+        guards.audit(by, "run.abandoned", run, Map.of("reason", reason, "left", left));
+        return ended;
     }
 
     void confirmed(Run run, StepId step, String comment, Actor by) {

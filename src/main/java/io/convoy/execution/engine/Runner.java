@@ -2,6 +2,8 @@ package io.convoy.execution.engine;
 
 import io.convoy.database.DatabaseTrouble;
 import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.StepPrecondition;
+import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StaleEpoch;
@@ -10,10 +12,12 @@ import io.convoy.execution.run.UntilAPersonHelps;
 import io.convoy.execution.turns.Turn;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
@@ -38,15 +42,22 @@ public class Runner {
 
     private final RunLedger ledger;
     private final StepHandlers handlers;
+    private final List<StepPrecondition> preconditions;
     private final DeletionGuards guards;
     private final InventoryStore inventory;
     private final StepLog log = new StepLog();
     private final Clock clock;
 
     public Runner(
-            RunLedger ledger, StepHandlers handlers, DeletionGuards guards, InventoryStore inventory, Clock clock) {
+            RunLedger ledger,
+            StepHandlers handlers,
+            @All List<StepPrecondition> preconditions,
+            DeletionGuards guards,
+            InventoryStore inventory,
+            Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
+        this.preconditions = preconditions;
         this.guards = guards;
         this.inventory = inventory;
         this.clock = clock;
@@ -74,7 +85,13 @@ public class Runner {
     private Outcome call(ClaimedStep work) {
         try {
             StepContext context = context(work);
-            return guards.check(work.step(), Position.of(work.run(), work.plan()), context)
+            Position position = Position.of(work.run(), work.plan());
+            return preconditions.stream()
+                    .filter(precondition -> work.override().isEmpty())
+                    .flatMap(precondition -> precondition.check(position, context).stream())
+                    .findFirst()
+                    .or(() -> guards.check(work.step(), position, context))
+                    .or(() -> work.override().map(override -> apply(override, work)))
                     .orElseGet(() -> handlers.advance(work.step(), context, work.memory()));
         } catch (RuntimeException e) {
             if (DatabaseTrouble.in(e).isPresent()) {
@@ -89,6 +106,13 @@ public class Runner {
                     ? new Outcome.Blocked(String.valueOf(e.getMessage()), ASK_AGAIN)
                     : new Outcome.LookFailed(described(e));
         }
+    }
+
+    private static Outcome apply(StepOverride override, ClaimedStep work) {
+        new StepOverride(override.reason(), override.by(), true)
+                .keep(work.notes(), work.planned().id(), work.direction().name());
+        return Outcome.done(
+                "Marked as done by hand by " + override.by() + ", and not checked by Convoy: " + override.reason());
     }
 
     private static String described(RuntimeException e) {

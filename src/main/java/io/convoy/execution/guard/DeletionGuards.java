@@ -63,6 +63,13 @@ public class DeletionGuards {
                 .toList();
     }
 
+    /** Lists the losses to which a guard objected at the latest poll of the run's current step. */
+    public List<StepObjection> listUnprovenLosses(Position position, RunNotes notes) {
+        return notes.find(GuardVerdict.key(position), GuardVerdict.class)
+                .map(GuardVerdict::losses)
+                .orElse(List.of());
+    }
+
     private static boolean isAccepted(StepObjection loss, RunNotes notes) {
         return Waiver.find(notes, StepObjection.Kind.LOSS, loss.name()).isPresent();
     }

@@ -2,6 +2,7 @@ package io.convoy.execution.guard;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.StepId;
+import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.run.OperatorRequest;
@@ -70,12 +71,27 @@ public final class StepObjections {
     }
 
     private static boolean isOverruled(StepContext context, StepObjection.Kind kind, String name) {
-        boolean isInInventory = kind == StepObjection.Kind.WAIVABLE
-                && context.cluster()
-                        .target()
-                        .filter(target -> target.waivers().containsKey(name))
-                        .isPresent();
-        return isInInventory || Waiver.find(context.notes(), kind, name).isPresent();
+        Optional<String> reason =
+                context.cluster().target().map(target -> target.waivers().get(name));
+        if (kind == StepObjection.Kind.WAIVABLE && reason.isPresent()) {
+            recordInventoryWaiver(context, name, reason.get());
+            return true;
+        }
+        return Waiver.find(context.notes(), kind, name).isPresent();
+    }
+
+    /** The inventory can change later, so the evidence keeps each of its waivers that a check has used. */
+    private static void recordInventoryWaiver(StepContext context, String name, String reason) {
+        context.notes()
+                .measure(
+                        "waived/" + name,
+                        new Measurement(
+                                "Waived by the inventory: " + name,
+                                context.now(),
+                                "Read from target.waivers at step " + context.step() + ".",
+                                List.of("Name", "Reason"),
+                                List.of(List.of(name, reason)),
+                                List.of("The checks left " + name + " out.")));
     }
 
     /** Clients choose their own names, so a name must stay text when the command is pasted into a shell. */

@@ -1,6 +1,7 @@
 package io.convoy.execution.notes;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** An operator's decision to overrule one objection for the rest of a run. */
@@ -12,6 +13,10 @@ public record Waiver(StepObjection objection, String reason, String by, Instant 
 
     public static Optional<Waiver> find(RunNotes notes, StepObjection.Kind kind, String name) {
         return notes.find(key(kind, name), Waiver.class);
+    }
+
+    public static List<Waiver> listIn(RunNotes notes) {
+        return notes.findAll("waiver/", Waiver.class);
     }
 
     private static String key(StepObjection.Kind kind, String name) {

@@ -14,6 +14,8 @@ import java.time.Instant;
  *                                           ▼
  *                                      RollingBack ─undone, step by step─▶ RolledBack
  * </pre>
+ *
+ * <p>Every state that is not final can become Abandoned.
  */
 public sealed interface RunState {
 
@@ -97,8 +99,11 @@ public sealed interface RunState {
     /** Every step that was begun has been taken back. */
     record RolledBack() implements RunState {}
 
+    /** An operator has ended the run where it stood. Its steps are neither finished nor undone. */
+    record Abandoned(String reason) implements RunState {}
+
     default boolean isFinal() {
-        return this instanceof Succeeded || this instanceof RolledBack;
+        return this instanceof Succeeded || this instanceof RolledBack || this instanceof Abandoned;
     }
 
     /** Whether Convoy itself goes on with it, without anybody's help. */
@@ -118,6 +123,9 @@ public sealed interface RunState {
     default String reason() {
         if (this instanceof Waiting waiting) {
             return waiting.reason;
+        }
+        if (this instanceof Abandoned abandoned) {
+            return abandoned.reason;
         }
         if (this instanceof Paused paused) {
             return paused.reason;

@@ -70,7 +70,7 @@ public record RunReport(Run run, List<StepReport> steps) {
     /** A step that was begun and given up by turning round counts as never begun, once it has been passed on the way back. */
     private static Status unfinished(Run run, int index, boolean isOpen) {
         if (!(run.state() instanceof Active at)) {
-            return Status.PENDING;
+            return run.state() instanceof RunState.Abandoned ? Status.FAILED : Status.PENDING;
         }
         if (at.direction() == Direction.BACK) {
             return at.step() == index ? Status.UNDOING : Status.PENDING;

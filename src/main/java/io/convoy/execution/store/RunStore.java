@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, UnreadableRows {
 
-    private static final String ACTIVE = "state not in ('SUCCEEDED', 'ROLLED_BACK')";
+    private static final String ACTIVE = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
 
     private final AttemptText text;
 

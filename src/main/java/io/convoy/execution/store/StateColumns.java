@@ -29,6 +29,7 @@ public record StateColumns(
             case "NEEDS_ATTENTION" -> new RunState.NeedsAttention(step, way, reason);
             case "SUCCEEDED" -> new RunState.Succeeded();
             case "ROLLED_BACK" -> new RunState.RolledBack();
+            case "ABANDONED" -> new RunState.Abandoned(reason);
             default -> throw new IllegalStateException("The database holds a run in the unknown state " + word);
         };
     }

@@ -63,7 +63,7 @@ final class RunHistory {
             case "run.running" -> run.goesOn();
             case "run.rolling_back" -> turned(act, run);
             case "step.done.last", "run.succeeded" -> ended(act, run, true);
-            case "step.undone.last", "run.rolled_back" -> ended(act, run, false);
+            case "step.undone.last", "run.rolled_back", "run.abandoned" -> ended(act, run, false);
             default -> {}
         }
     }

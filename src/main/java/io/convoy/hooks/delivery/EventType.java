@@ -11,6 +11,8 @@ public enum EventType {
     RUN_NEEDS_ATTENTION("step.gave-up step.limit run.needs_attention"),
     RUN_SUCCEEDED("step.done.last"),
     RUN_ROLLED_BACK("step.undone.last run.rolled_back"),
+    RUN_ABANDONED("run.abandoned"),
+    STEP_OVERRIDDEN("step.overridden step.loss-accepted step.waived"),
     STEP_DONE("step.done step.done.last"),
     STEP_FAILED("step.failed"),
     STEP_STALLED("step.stalled"),

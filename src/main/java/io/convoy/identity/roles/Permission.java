@@ -17,6 +17,7 @@ public enum Permission {
     MOVE_START("move.start", "start, resume and retry; release holds"),
     MOVE_STOP("move.stop", "pause, abort, hold and skip"),
     MOVE_UNDO("move.undo", "roll runs back"),
+    MOVE_OVERRIDE("move.override", "override steps, waive checks and abandon runs"),
     GATE_ANSWER("gate.answer", "answer steps that wait for a person"),
     AUDIT_READ("audit.read", "read and verify the audit record, follow events"),
     HOOK_READ("hook.read", "read what webhooks answered"),

@@ -6,6 +6,7 @@ import static io.convoy.identity.roles.Permission.FLEET_READ;
 import static io.convoy.identity.roles.Permission.GATE_ANSWER;
 import static io.convoy.identity.roles.Permission.INVENTORY_IMPORT;
 import static io.convoy.identity.roles.Permission.ME_READ;
+import static io.convoy.identity.roles.Permission.MOVE_OVERRIDE;
 import static io.convoy.identity.roles.Permission.MOVE_START;
 import static io.convoy.identity.roles.Permission.MOVE_STOP;
 import static io.convoy.identity.roles.Permission.MOVE_UNDO;
@@ -40,6 +41,7 @@ public enum Role {
             MOVE_START,
             MOVE_STOP,
             MOVE_UNDO,
+            MOVE_OVERRIDE,
             GATE_ANSWER,
             AUDIT_READ),
     /** Stops what does harm; somebody else decides when it goes on. */

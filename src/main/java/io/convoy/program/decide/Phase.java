@@ -7,6 +7,7 @@ public enum Phase {
     MOVING,
     SUCCEEDED,
     /** It is where it was before. */
+    /** Its run was rolled back or abandoned. */
     ROLLED_BACK,
     /** Somebody has decided that it stays out of the program. */
     SKIPPED;

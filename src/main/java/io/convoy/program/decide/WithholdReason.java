@@ -118,7 +118,8 @@ public sealed interface WithholdReason {
             return switch (phase) {
                 case NOT_STARTED -> "It comes after " + first.name() + ", which has not started";
                 case MOVING -> "It comes after " + first.name() + ", which is moving";
-                case ROLLED_BACK -> "It comes after " + first.name() + ", which was rolled back: retry that one";
+                case ROLLED_BACK ->
+                    "It comes after " + first.name() + ", which was rolled back or abandoned: start that one again";
                 case SKIPPED ->
                     "It comes after " + first.name() + ", which is skipped: remove the dependency or skip this one,"
                             + " too";

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 record Candidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> holds) {
 
-    private static final Set<String> STILL = Set.of("NOT_STARTED", "SUCCEEDED", "ROLLED_BACK");
+    private static final Set<String> STILL = Set.of("NOT_STARTED", "SUCCEEDED", "ROLLED_BACK", "ABANDONED");
 
     ClusterName name() {
         return new ClusterName(cluster.name());

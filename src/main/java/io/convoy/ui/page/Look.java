@@ -11,15 +11,26 @@ import java.util.Map;
 public record Look(String icon, String colour, String word) {
 
     private static final Map<String, Look> RUNS = Map.of(
-            "NOT_STARTED", new Look("none", "quiet", "Not started"),
-            "PENDING", new Look("waiting", "moving", "Starting"),
-            "RUNNING", new Look("moving", "moving", "Moving"),
-            "WAITING", new Look("moving", "moving", "Under way"),
-            "PAUSED", new Look("paused", "warn", "Paused"),
-            "ROLLING_BACK", new Look("back", "warn", "Rolling back"),
-            "NEEDS_ATTENTION", new Look("attention", "bad", "Needs attention"),
-            "SUCCEEDED", new Look("done", "good", "Moved"),
-            "ROLLED_BACK", new Look("back", "quiet", "Rolled back"));
+            "NOT_STARTED",
+            new Look("none", "quiet", "Not started"),
+            "PENDING",
+            new Look("waiting", "moving", "Starting"),
+            "RUNNING",
+            new Look("moving", "moving", "Moving"),
+            "WAITING",
+            new Look("moving", "moving", "Under way"),
+            "PAUSED",
+            new Look("paused", "warn", "Paused"),
+            "ROLLING_BACK",
+            new Look("back", "warn", "Rolling back"),
+            "NEEDS_ATTENTION",
+            new Look("attention", "bad", "Needs attention"),
+            "SUCCEEDED",
+            new Look("done", "good", "Moved"),
+            "ROLLED_BACK",
+            new Look("back", "quiet", "Rolled back"),
+            "ABANDONED",
+            new Look("skipped", "bad", "Abandoned"));
 
     private static final Map<String, Look> STEPS = Map.of(
             "PENDING", new Look("none", "quiet", "To do"),

@@ -5,6 +5,8 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.runs.RunOrders;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
+import io.convoy.execution.engine.RunAbandonment;
+import io.convoy.execution.engine.RunOverrides;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
@@ -39,18 +41,30 @@ class RunResource {
     private final RunOrders orders;
     private final Surroundings surroundings;
     private final CallerRights rights;
+    private final RunOverrides overrides;
+    private final RunAbandonment abandonment;
 
-    RunResource(Pages pages, Runs runs, RunOrders orders, Surroundings surroundings, CallerRights rights) {
+    RunResource(
+            Pages pages,
+            Runs runs,
+            RunOrders orders,
+            Surroundings surroundings,
+            CallerRights rights,
+            RunOverrides overrides,
+            RunAbandonment abandonment) {
         this.pages = pages;
         this.runs = runs;
         this.orders = orders;
         this.surroundings = surroundings;
         this.rights = rights;
+        this.overrides = overrides;
+        this.abandonment = abandonment;
     }
 
     /** Phases, the present step, the steps of one phase, and buttons that say what they will do. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record RunPage(PageView page, RunView view, @Nullable ClientsView clients, Surroundings.Others others)
+    record RunPage(
+            PageView page, RunView view, @Nullable ClientsView clients, Surroundings.Others others, WaysOut waysOut)
             implements TemplateInstance {}
 
     @GET
@@ -67,7 +81,8 @@ class RunResource {
                 page.titled("Run of " + report.run().cluster()),
                 RunView.of(report, reason, chosen, page.now()),
                 surroundings.clients(report.run(), page.zone()).orElse(null),
-                surroundings.others(report.run()));
+                surroundings.others(report.run()),
+                WaysOut.of(report, overrides.findRequirement(report.run()), abandonment.listLeftovers(report.run())));
     }
 
     /** The run as it stood after one of its events. */

@@ -93,6 +93,8 @@ class Situations {
     private static boolean isToGoAgain(Run ended, Optional<Choice> choice, Known known) {
         boolean chosen = choice.filter(one -> !one.skips() && one.at().isAfter(ended.changedAt()))
                 .isPresent();
-        return chosen || known.obstacles().isApprovedSince(ended);
+        // The plan of an abandoned run starts from a state that the cluster has left.
+        return (chosen && !(ended.state() instanceof RunState.Abandoned))
+                || known.obstacles().isApprovedSince(ended);
     }
 }

@@ -51,6 +51,11 @@ public class Choices {
         boolean skipped = Optional.ofNullable(store.choices().get(cluster))
                 .filter(Choice::skips)
                 .isPresent();
+        if (!skipped && last.filter(RunState.Abandoned.class::isInstance).isPresent()) {
+            throw Refusal.conflict("The run of " + cluster
+                    + " was abandoned, so its plan no longer fits the cluster. Create and approve a new one: ./convoy plan "
+                    + cluster);
+        }
         if (!rolledBack && !skipped) {
             throw Refusal.conflict("Cluster " + cluster
                     + " is neither skipped nor rolled back, and its run does not need attention: ./convoy explain "
@@ -66,7 +71,7 @@ public class Choices {
     }
 
     private static void refuse(ClusterName cluster, RunState state) {
-        if (!(state instanceof RunState.RolledBack)) {
+        if (!state.isFinal() || state instanceof RunState.Succeeded) {
             throw Refusal.conflict("Cluster " + cluster + " cannot be skipped: its run is " + state.word());
         }
     }

@@ -9,6 +9,7 @@ import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.Step;
 import io.convoy.program.decide.WithholdReason;
+import java.util.List;
 import java.util.Optional;
 
 /** Why a cluster's run is or is not going on: what it works at, or what and whom it waits for. */
@@ -45,11 +46,18 @@ final class RunExplanation {
                             + " starts it again, and so does the approval of a new plan",
                     Optional.empty());
         }
+        if (run.state() instanceof RunState.Abandoned) {
+            return still(
+                    run.state().reason() + " (" + ended() + "). ./convoy evidence " + cluster
+                            + " lists what is left; the approval of a new plan starts it again",
+                    Optional.of("ABANDONED"));
+        }
         return run.state() instanceof RunState.Paused
                 ? still("It is paused" + said + "; ./convoy resume " + cluster + " continues it", Optional.of("PAUSED"))
                 : still(
                         "It needs attention" + said + "; when it is fixed, ./convoy retry " + cluster
-                                + " tries again, and ./convoy rollback " + cluster + " undoes all steps",
+                                + " tries again, and ./convoy rollback " + cluster
+                                + " undoes all steps. If neither can work, see ./convoy override --help",
                         Optional.of("NEEDS_ATTENTION"));
     }
 
@@ -77,9 +85,16 @@ final class RunExplanation {
             String named = current.get() instanceof GeneralStep.PointOfNoReturn
                     ? " " + step.orElseThrow().planned().id()
                     : "";
-            return still(
+            return new Explanation(
+                    run.cluster(),
+                    false,
                     "It waits at " + at + said + "; ./convoy answer " + cluster + named + " says yes",
-                    Optional.of("ASKS"));
+                    Optional.of("ASKS"),
+                    Optional.empty(),
+                    Optional.empty(),
+                    step.flatMap(one -> one.findRequest(run.state()))
+                            .map(OperatorRequest::instructions)
+                            .orElse(List.of()));
         }
         Optional<OperatorRequest> request = step.flatMap(one -> one.findRequest(run.state()));
         if (request.isPresent()) {

@@ -29,14 +29,27 @@ final class RunMatters {
         if (run.state() instanceof RunState.NeedsAttention) {
             return Optional.of(matter(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot go on", "explain"));
         }
+        if (run.state() instanceof RunState.Abandoned) {
+            return Optional.of(matter(
+                    run,
+                    Kind.REPAIR,
+                    "Clean up after the abandoned run of " + run.cluster() + ", then plan it again or skip it",
+                    "evidence"));
+        }
         if (run.state() instanceof RunState.Paused) {
             return Optional.of(matter(run, Kind.RESUME, "Resume " + run.cluster() + ", or roll it back", "resume"));
         }
         if (asks && (run.state() instanceof RunState.Waiting || request.isPresent())) {
-            return Optional.of(matter(run, Kind.ANSWER, "Answer the question of " + run.cluster(), "answer"));
+            return Optional.of(matter(
+                    run,
+                    Kind.ANSWER,
+                    "Answer the question of " + run.cluster(),
+                    "answer",
+                    request.map(OperatorRequest::instructions).orElse(List.of())));
         }
         return request.map(wanted -> switch (wanted.need()) {
-            case CORRECTION -> matter(run, Kind.REPAIR, "Correct what blocks " + run.cluster(), "explain");
+            case CORRECTION ->
+                matter(run, Kind.REPAIR, "Correct what blocks " + run.cluster(), "explain", wanted.instructions());
             case ACTION ->
                 matter(run, Kind.ACT, "Work on the nodes of " + run.cluster(), "watch", wanted.instructions());
             case CONFIRMATION ->

@@ -7,6 +7,7 @@ import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.plan.review.Plans;
 import io.convoy.program.decide.Admission;
 import io.convoy.program.decide.Decision.Withheld;
+import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.decide.Situation;
 import io.convoy.wave.admission.WaveReports;
@@ -64,6 +65,10 @@ public class Today {
         List<Matter> matters = Stream.of(
                         runs.active().stream()
                                 .flatMap(run -> ofRuns.of(run, runs.asksPerson(run), runs.findRequest(run)).stream()),
+                        roster.members().stream()
+                                .filter(member -> situation.of(member).phase() == Phase.ROLLED_BACK)
+                                .flatMap(member -> runs.latest(member.cluster()).stream())
+                                .flatMap(run -> ofRuns.of(run, false, Optional.empty()).stream()),
                         new PlanMatters(plans.planned(), followers).of(roster, situation),
                         new ProgramMatters(roster, situation, followers).of(withheld),
                         subscribers.reports().stream().flatMap(report -> ofSubscriber(report).stream()))

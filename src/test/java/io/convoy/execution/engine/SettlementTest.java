@@ -175,6 +175,7 @@ class SettlementTest {
                 open,
                 new JsonMemory(memory),
                 JsonNotes.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -118,7 +118,7 @@ class WebhookRunTest {
         Path url = Files.writeString(secrets.resolve("url"), automation.url() + "/cutover?token=hunter2");
         FrozenPlans plans = ignored -> plan(cluster, new SecretReference("file:" + url));
         RunLedger ledger = new MortalLedger(plans);
-        runner = new Runner(ledger, handlers, new DeletionGuards(List.of()), inventory, clock);
+        runner = new Runner(ledger, handlers, List.of(), new DeletionGuards(List.of()), inventory, clock);
         runs = new Runs(store, confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
         run = QuarkusTransaction.requiringNew()
                 .call(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))

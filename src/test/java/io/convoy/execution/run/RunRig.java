@@ -74,7 +74,7 @@ public final class RunRig {
         audit = parts.audit;
         plans = ignored -> plan;
         ledger = new LedgerInTransactions(parts.confirmations, parts.notes);
-        runner = new Runner(ledger, scripts.handlers(), new DeletionGuards(List.of()), inventory, clock);
+        runner = new Runner(ledger, scripts.handlers(), List.of(), new DeletionGuards(List.of()), inventory, clock);
         runs = new Runs(store, parts.confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
         run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();

@@ -92,6 +92,7 @@ class StallTest {
                 attempt,
                 new JsonMemory(Optional.empty()),
                 JsonNotes.empty(),
+                Optional.empty(),
                 Optional.empty());
         Outcome waiting = new Outcome.Waiting(progress, Duration.ofSeconds(2));
         RetryPolicy once = new RetryPolicy(1, Duration.ofSeconds(5), 2, Duration.ofMinutes(1));

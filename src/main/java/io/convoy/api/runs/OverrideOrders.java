@@ -1,0 +1,71 @@
+package io.convoy.api.runs;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.identity.FourEyes;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.execution.engine.RunAbandonment;
+import io.convoy.execution.engine.RunOverrides;
+import io.convoy.execution.engine.Runs;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The caller's ways out of a run that is stuck, over the API and in the console. Each needs a reason and obeys four eyes. */
+@ApplicationScoped
+public class OverrideOrders {
+
+    private final Runs runs;
+    private final RunOverrides overrides;
+    private final RunAbandonment abandonment;
+    private final CallerIdentity caller;
+    private final FourEyes fourEyes;
+
+    OverrideOrders(
+            Runs runs, RunOverrides overrides, RunAbandonment abandonment, CallerIdentity caller, FourEyes fourEyes) {
+        this.runs = runs;
+        this.overrides = overrides;
+        this.abandonment = abandonment;
+        this.caller = caller;
+        this.fourEyes = fourEyes;
+    }
+
+    public void override(RunId run, StepId step, @Nullable List<String> lose, @Nullable String reason) {
+        overrides.override(run, step, checkNames(lose, "/lose"), admit(run, reason), caller.actor());
+    }
+
+    public void waive(RunId run, @Nullable List<String> names, @Nullable String reason) {
+        Set<String> checked = checkNames(names, "/names");
+        if (checked.isEmpty()) {
+            throw Refusal.invalidAt("/names", "Name at least one client, group or table, as the step's objections do");
+        }
+        overrides.waive(run, checked, admit(run, reason), caller.actor());
+    }
+
+    public void abandon(RunId run, @Nullable String reason) {
+        abandonment.abandon(run, admit(run, reason), caller.actor());
+    }
+
+    /** Returns the reason, once it and the caller have been checked. */
+    private String admit(RunId run, @Nullable String reason) {
+        if (reason == null || reason.isBlank()) {
+            throw Refusal.invalidAt("/reason", "A reason is required; it appears in the audit record and the evidence");
+        }
+        runs.find(run).ifPresent(fourEyes::beforeOverride);
+        return RunOrders.checked(reason);
+    }
+
+    private static Set<String> checkNames(@Nullable List<String> names, String pointer) {
+        Set<String> checked = new TreeSet<>();
+        for (String name : names == null ? List.<String>of() : names) {
+            if (name == null || name.isBlank()) {
+                throw Refusal.invalidAt(pointer, "A name cannot be empty");
+            }
+            checked.add(name);
+        }
+        return checked;
+    }
+}

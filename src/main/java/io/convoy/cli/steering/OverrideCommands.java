@@ -1,0 +1,95 @@
+package io.convoy.cli.steering;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.client.UrlText;
+import io.convoy.cli.output.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The ways out of a run that is stuck; each method is a command of its own. */
+@Command(name = "ways-out")
+final class OverrideCommands {
+
+    private static final String REASON = "The reason, for the audit record and the evidence.";
+
+    @Command(
+            name = "override",
+            description = {
+                "Mark a run's current step, or its undo, as done by hand.",
+                "If a guard against deleting data objects, name each loss with --lose; Convoy then carries the step out.",
+                "See also: waive, abandon."
+            },
+            mixinStandardHelpOptions = true)
+    static int override(
+            @Mixin MeantRun run,
+            @Parameters(index = "1", paramLabel = "STEP", description = "The id of the current step.") String step,
+            @Option(
+                            names = "--lose",
+                            paramLabel = "NAME",
+                            description = "Data that you accept to lose, as the guard names it.")
+                    @Nullable
+                    List<String> lose,
+            @Option(names = "--reason", required = true, description = REASON) String reason,
+            @Mixin Session session) {
+        JsonNode answer = post(
+                session,
+                run,
+                "steps/" + UrlText.of(step) + "/override",
+                Map.of("reason", reason, "lose", lose == null ? List.of() : lose));
+        return run.told(session, answer, "has its override of " + step, findEnd(answer));
+    }
+
+    @Command(
+            name = "waive",
+            description = "Leave named clients, groups or tables out of a run's checks.",
+            mixinStandardHelpOptions = true)
+    static int waive(
+            @Mixin MeantRun run,
+            @Parameters(
+                            index = "1..*",
+                            arity = "1..*",
+                            paramLabel = "NAME",
+                            description = "As ./convoy explain shows it, for example group:reports.")
+                    List<String> names,
+            @Option(names = "--reason", required = true, description = REASON) String reason,
+            @Mixin Session session) {
+        JsonNode answer = post(session, run, "waivers", Map.of("reason", reason, "names", names));
+        return run.told(session, answer, "continues without " + String.join(", ", names), findEnd(answer));
+    }
+
+    @Command(
+            name = "abandon",
+            description = "End a run where it stands, release its leases and list what is left. Nothing is deleted.",
+            mixinStandardHelpOptions = true)
+    static int abandon(
+            @Mixin MeantRun run,
+            @Option(names = "--reason", required = true, description = REASON) String reason,
+            @Mixin Session session) {
+        JsonNode answer = post(session, run, "abandon", Map.of("reason", reason));
+        List<String> lines =
+                new ArrayList<>(List.of("The run of " + answer.path("cluster").asText() + " is abandoned. It leaves:"));
+        answer.path("left")
+                .forEach(leftover -> lines.add("  " + leftover.path("text").asText()));
+        session.show(answer, MeantRun.COLUMNS, lines);
+        return 0;
+    }
+
+    private static JsonNode post(Session session, MeantRun run, String action, Map<String, ?> body) {
+        ConvoyClient convoy = session.convoy();
+        return convoy.post("/runs/" + run.find(convoy).path("id").asText() + "/" + action, body);
+    }
+
+    /** The state for which {@code --wait} exits with 0. */
+    private static String findEnd(JsonNode run) {
+        boolean isRollingBack = run.findValuesAsText("direction").contains("BACK")
+                || run.path("state").asText().equals("ROLLING_BACK");
+        return isRollingBack ? "ROLLED_BACK" : "SUCCEEDED";
+    }
+}

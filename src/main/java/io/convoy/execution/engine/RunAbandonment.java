@@ -1,0 +1,74 @@
+package io.convoy.execution.engine;
+
+import io.convoy.base.Actor;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.notes.Leftover;
+import io.convoy.execution.run.Attempt;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.util.List;
+
+/** Ends a run where it stands. Nothing is deleted; the monitors of leases restore their settings once the run is final. */
+@ApplicationScoped
+public class RunAbandonment {
+
+    private final RunStore store;
+    private final NoteStore noteStore;
+    private final FrozenPlans plans;
+    private final DeletionGuards guards;
+    private final RunMoves moves;
+    private final Clock clock;
+
+    public RunAbandonment(
+            RunStore store,
+            NoteStore noteStore,
+            FrozenPlans plans,
+            DeletionGuards guards,
+            RunMoves moves,
+            Clock clock) {
+        this.store = store;
+        this.noteStore = noteStore;
+        this.plans = plans;
+        this.guards = guards;
+        this.moves = moves;
+        this.clock = clock;
+    }
+
+    /** Works in every state that is not final, also when the plan cannot be read. */
+    @Transactional
+    public Run abandon(RunId id, String reason, Actor by) {
+        Run run = moves.lock(id);
+        if (run.state().isFinal()) {
+            throw Refusal.conflict("Run " + id + " has ended (" + run.state().word() + ") and cannot be abandoned");
+        }
+        List<Attempt> attempts = store.attempts(id);
+        JsonNotes notes = noteStore.open(id);
+        List<Leftover> left = plans.ifReadable(run)
+                .map(plan -> Position.of(run, plan))
+                .map(position -> Leftovers.list(position, attempts, guards.listUnprovenLosses(position, notes)))
+                .orElseGet(() -> Leftovers.listWithoutPlan(attempts));
+        Leftover.keepAll(notes, left);
+        noteStore.save(id, notes);
+        attempts.stream()
+                .filter(Attempt::isOpen)
+                .forEach(open ->
+                        store.save(id, open.ended(Attempt.Result.FAILED, List.of("Interrupted"), clock.instant())));
+        return moves.abandon(run, reason, left.stream().map(Leftover::text).toList(), by);
+    }
+
+    /** Lists what the run has left; empty unless it was abandoned. */
+    @Transactional
+    public List<Leftover> listLeftovers(Run run) {
+        return run.state() instanceof RunState.Abandoned ? Leftover.listIn(noteStore.open(run.id())) : List.of();
+    }
+}

@@ -1,0 +1,222 @@
+package io.convoy.execution.engine;
+
+import io.convoy.base.Actor;
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.guard.UnrepeatedChecks;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.notes.StepOverride;
+import io.convoy.execution.notes.Waiver;
+import io.convoy.execution.run.Attempt;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.Progress;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState.Active;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.JsonNotes;
+import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunStore;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Lets an operator get a run past its current step: by a waiver, by marking it as done by hand, or by naming what will be lost. */
+@ApplicationScoped
+public class RunOverrides {
+
+    private final RunStore store;
+    private final NoteStore noteStore;
+    private final FrozenPlans plans;
+    private final DeletionGuards guards;
+    private final RunMoves moves;
+    private final Clock clock;
+
+    public RunOverrides(
+            RunStore store,
+            NoteStore noteStore,
+            FrozenPlans plans,
+            DeletionGuards guards,
+            RunMoves moves,
+            Clock clock) {
+        this.store = store;
+        this.noteStore = noteStore;
+        this.plans = plans;
+        this.guards = guards;
+        this.moves = moves;
+        this.clock = clock;
+    }
+
+    /**
+     * What an override of the current step would have to name.
+     *
+     * @param liftsGuard true if the override only accepts these losses, and Convoy then carries the step out
+     */
+    public record Requirement(List<StepObjection> losses, boolean liftsGuard) {}
+
+    /**
+     * Marks the current step, or its undo, as done by hand. If a guard objects, it accepts the named losses instead. The next poll
+     * obeys it, after holds and guards have been checked again.
+     */
+    @Transactional
+    public Run override(RunId id, StepId step, Set<String> lose, String reason, Actor by) {
+        Run run = lockActive(id);
+        Position position = Position.of(run, plans.planOf(run));
+        refuseUnlessOverridable(run, position, step);
+        JsonNotes notes = noteStore.open(id);
+        Requirement required = findRequirement(position, notes);
+        refuseUnlessNamed(run, step, required.losses(), lose);
+        required.losses().forEach(loss -> Waiver.keep(notes, new Waiver(loss, reason, by.name(), clock.instant())));
+        if (!required.liftsGuard()) {
+            new StepOverride(reason, by.name(), false)
+                    .keep(notes, step, position.direction().name());
+        }
+        noteStore.save(id, notes);
+        return moves.decide(
+                run,
+                required.liftsGuard() ? "step.loss-accepted" : "step.overridden",
+                details(position, required.losses(), reason),
+                by);
+    }
+
+    /** Leaves clients, groups or tables to which the current step objects out of the run's checks. */
+    @Transactional
+    public Run waive(RunId id, Set<String> names, String reason, Actor by) {
+        Run run = lockActive(id);
+        Position position = Position.of(run, plans.planOf(run));
+        List<StepObjection> waivable = listWaivable(id, position);
+        List<String> unknown = names.stream()
+                .filter(name -> !namesOf(waivable).contains(name))
+                .sorted()
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw Refusal.conflict("Step " + currentId(position) + " has no objection that can be waived by the name "
+                    + String.join(", ", unknown) + ". "
+                    + (waivable.isEmpty()
+                            ? "To waive in advance, use target.waivers in the inventory"
+                            : "It objects to " + String.join(", ", namesOf(waivable))));
+        }
+        List<StepObjection> waived = waivable.stream()
+                .filter(objection -> names.contains(objection.name()))
+                .toList();
+        JsonNotes notes = noteStore.open(id);
+        waived.forEach(objection -> Waiver.keep(notes, new Waiver(objection, reason, by.name(), clock.instant())));
+        noteStore.save(id, notes);
+        return moves.decide(run, "step.waived", details(position, waived, reason), by);
+    }
+
+    /** Tells what an override of the run's current step has to name; empty if there is no step to override. */
+    @Transactional
+    public Optional<Requirement> findRequirement(Run run) {
+        return plans.ifReadable(run)
+                .filter(plan -> run.state() instanceof Active)
+                .map(plan -> Position.of(run, plan))
+                .filter(position -> findStep(position)
+                        .filter(step -> !(step instanceof GeneralStep.PointOfNoReturn))
+                        .isPresent())
+                .map(position -> findRequirement(position, noteStore.open(run.id())));
+    }
+
+    private Requirement findRequirement(Position position, RunNotes notes) {
+        Step step = findStep(position).orElseThrow();
+        List<StepObjection> guarded = guards.listUnacceptedLosses(step, position, notes);
+        return guarded.isEmpty()
+                ? new Requirement(UnrepeatedChecks.findRisk(step).stream().toList(), false)
+                : new Requirement(guarded, true);
+    }
+
+    private List<StepObjection> listWaivable(RunId id, Position position) {
+        return store.attempts(id, currentId(position), position.direction()).stream()
+                .reduce((earlier, later) -> later)
+                .flatMap(Attempt::progress)
+                .flatMap(Progress::request)
+                .flatMap(OperatorRequest::objections)
+                .orElse(List.of())
+                .stream()
+                .filter(objection -> !objection.isLoss())
+                .toList();
+    }
+
+    private Run lockActive(RunId id) {
+        Run run = moves.lock(id);
+        if (!(run.state() instanceof Active)) {
+            throw Refusal.conflict("Run " + id + " is " + run.state().word() + " and has no current step");
+        }
+        return run;
+    }
+
+    private static void refuseUnlessOverridable(Run run, Position position, StepId step) {
+        if (position.plan().steps().stream().noneMatch(planned -> planned.id().equals(step))) {
+            throw Refusal.notFound("Run " + run.id() + " has no step " + step);
+        }
+        if (!currentId(position).equals(step)) {
+            throw Refusal.conflict("Only the current step can be overridden, which is " + currentId(position));
+        }
+        Step current =
+                findStep(position).orElseThrow(() -> Refusal.conflict("Step " + step + " has no undo to override"));
+        if (current instanceof GeneralStep.PointOfNoReturn) {
+            throw Refusal.conflict("The point of no return cannot be overridden. To pass it: ./convoy answer "
+                    + run.cluster() + " " + step);
+        }
+    }
+
+    private static void refuseUnlessNamed(Run run, StepId step, List<StepObjection> losses, Set<String> named) {
+        if (namesOf(losses).equals(named)) {
+            return;
+        }
+        if (losses.isEmpty()) {
+            throw Refusal.conflict("No guard objects to step " + step
+                    + " now, so there is no loss to accept. Leave out 'lose' to mark the step as done by hand");
+        }
+        throw Refusal.conflict(
+                "Step " + step + " can be overridden only by naming exactly what will be lost: "
+                        + StepObjections.overrideCommand(run.cluster(), step, losses),
+                losses.stream()
+                        .map(loss -> Problem.at("/lose", loss.name() + ": " + loss.detail()))
+                        .toList());
+    }
+
+    private static Map<String, ?> details(Position position, List<StepObjection> overruled, String reason) {
+        return Map.of(
+                "step",
+                currentId(position).value(),
+                "direction",
+                position.direction().name(),
+                "reason",
+                reason,
+                "overruled",
+                overruled.stream()
+                        .map(objection -> objection.name() + ": " + objection.detail())
+                        .toList());
+    }
+
+    private static Set<String> namesOf(List<StepObjection> objections) {
+        return objections.stream().map(StepObjection::name).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static StepId currentId(Position position) {
+        return position.plan().steps().get(position.step()).id();
+    }
+
+    private static Optional<Step> findStep(Position position) {
+        PlannedStep planned = position.plan().steps().get(position.step());
+        return position.direction() == Direction.FORWARD
+                ? Optional.of(planned.apply())
+                : planned.undo().step();
+    }
+}

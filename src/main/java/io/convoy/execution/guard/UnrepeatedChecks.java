@@ -1,0 +1,39 @@
+package io.convoy.execution.guard;
+
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.plan.model.CassandraStep;
+import io.convoy.plan.model.KafkaStep;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.TwoClusterStep;
+import java.util.Optional;
+
+/** Checks that protect data and that no {@link DeletionGuard} repeats. An override of one has to name what it puts at risk. */
+public final class UnrepeatedChecks {
+
+    private UnrepeatedChecks() {}
+
+    public static Optional<StepObjection> findRisk(Step step) {
+        if (step instanceof KafkaStep.JoinBrokers join) {
+            return Optional.of(brokerSettings(join.datacenter()));
+        }
+        if (step instanceof TwoClusterStep.FoundCluster found) {
+            return Optional.of(brokerSettings(found.datacenter()));
+        }
+        if (step instanceof CassandraStep.VerifySettings verify) {
+            return Optional.of(StepObjection.loss(
+                    "settings",
+                    verify.datacenter(),
+                    "Writes that nodes with unchecked settings in " + verify.datacenter()
+                            + " refuse or do not make durable"));
+        }
+        return Optional.empty();
+    }
+
+    private static StepObjection brokerSettings(String datacenter) {
+        return StepObjection.loss(
+                "settings",
+                datacenter,
+                "Records that brokers with unchecked settings in " + datacenter
+                        + " delete by a shorter retention or by compaction");
+    }
+}

@@ -1,0 +1,48 @@
+package io.convoy.ui.runs;
+
+import io.convoy.execution.engine.RunOverrides;
+import io.convoy.execution.notes.Leftover;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the page of a run offers when the run is stuck, and what an abandoned run has left.
+ *
+ * @param step the id of the step that can be overridden; null if there is none
+ * @param losses what its override has to name
+ * @param liftsGuard whether Convoy carries the step out after the override
+ */
+record WaysOut(
+        boolean isOpen,
+        @Nullable String step,
+        List<StepObjection> losses,
+        boolean liftsGuard,
+        List<StepObjection> waivable,
+        List<Leftover> left) {
+
+    static WaysOut of(RunReport report, Optional<RunOverrides.Requirement> override, List<Leftover> left) {
+        RunState state = report.run().state();
+        Optional<RunReport.StepReport> current =
+                state instanceof RunState.Active at ? Optional.of(report.steps().get(at.step())) : Optional.empty();
+        return new WaysOut(
+                !state.isFinal(),
+                current.filter(step -> override.isPresent())
+                        .map(step -> step.planned().id().value())
+                        .orElse(null),
+                override.map(RunOverrides.Requirement::losses).orElse(List.of()),
+                override.filter(RunOverrides.Requirement::liftsGuard).isPresent(),
+                current
+                        .flatMap(step -> step.findRequest(state))
+                        .flatMap(OperatorRequest::objections)
+                        .orElse(List.of())
+                        .stream()
+                        .filter(objection -> !objection.isLoss())
+                        .toList(),
+                left);
+    }
+}

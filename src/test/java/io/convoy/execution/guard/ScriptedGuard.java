@@ -1,0 +1,52 @@
+package io.convoy.execution.guard;
+
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Guards a gate with the question {@link #STEP}, and objects to what a test has written down for its cluster. */
+@Singleton
+public final class ScriptedGuard implements DeletionGuard {
+
+    public static final GeneralStep.Gate STEP = new GeneralStep.Gate("Delete the old copy?");
+
+    private final Map<String, Supplier<List<StepObjection>>> scripts = new ConcurrentHashMap<>();
+
+    public void script(String cluster, Supplier<List<StepObjection>> objections) {
+        scripts.put(cluster, objections);
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return Optional.of(StepObjection.loss("datacenter", "old", "Everything that only old has"))
+                .filter(risk -> step.equals(STEP));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        List<StepObjection> objections =
+                scripts.getOrDefault(context.cluster().name().value(), List::of).get();
+        context.notes()
+                .measure(
+                        "replicas",
+                        new Measurement(
+                                "Replicas on old",
+                                context.now(),
+                                "Listed by a test.",
+                                List.of("Topic", "Replicas"),
+                                List.of(List.of("<b>hr</b>", "2")),
+                                List.of("Offline disks.")));
+        return StepObjections.raise(context, "The old copy is still needed", objections, Duration.ofMillis(200));
+    }
+}
