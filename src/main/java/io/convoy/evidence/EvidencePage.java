@@ -8,7 +8,6 @@ import io.convoy.evidence.Evidence.Proof;
 import io.convoy.evidence.Evidence.Word;
 import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.notes.Measurement;
-import io.convoy.inventory.model.Counted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +97,7 @@ public final class EvidencePage {
         return (evidence.losses().isEmpty() ? "" : "<strong>An operator accepted a loss of data.</strong> ")
                 + (overridden == 0
                         ? ""
-                        : "<strong>Marked as done by hand, and not checked: " + Counted.of(overridden, "step")
+                        : "<strong>Steps that were marked as done by hand, and not checked: " + overridden
                                 + ".</strong> ")
                 + "This report covers only what the checks and measurements below state.";
     }
