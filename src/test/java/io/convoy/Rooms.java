@@ -81,16 +81,18 @@ final class Rooms {
             kafka.managed             model
             kafka.config              model
             kafka.client              model
+            kafka.acls                model client
             kafka.placement           model
             kafka.reassignment        model placement
             kafka.throttle            model client
-            kafka.partitions          model client placement reassignment throttle
+            kafka.partitions          model client acls placement reassignment throttle
             kafka.zookeeper           model client
             kafka.clients             model client
             kafka.twoclusters         model client
             kafka.sharedcluster       model config managed client placement reassignment partitions zookeeper twoclusters
-            kafka.planning            model config managed client twoclusters sharedcluster
-            kafka.brokers             model config client partitions sharedcluster
+            kafka.planning            model config managed client acls twoclusters sharedcluster
+            kafka.brokers             model config client acls partitions sharedcluster
+            kafka.guards              model config client acls twoclusters
             kafka.discovery           model managed client
             kubernetes.model
             kubernetes.client         model
@@ -197,6 +199,7 @@ final class Rooms {
             "kafka.brokers.KafkaChangeProbe",
             "kafka.clients.BrokerBeans",
             "kafka.clients.ClientNaming",
+            "kafka.guards.HiddenTopicsGuard",
             "kafka.partitions.AssignmentDecisions",
             "kafka.partitions.Canaries",
             "kafka.partitions.ProducerLatency",

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Has every node of the step discarded, until none is left.
  *
- * <p>The guard is checked before each action, also on a retry: a node that its {@link Membership} still knows stays as it is, and all
+ * <p>The guard is checked in each poll, and again before each running node: a node that its {@link Membership} still knows stays as it is, and all
  * nodes do while the cluster has an unaccepted difference from its plan. A node that is deleted by hand counts as gone only when it has
  * stopped and the operator has confirmed the deletion.
  */
@@ -51,7 +51,12 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
                 tally.add(node, before);
                 continue;
             }
-            Optional<Outcome> obstacle = guard.obstacle(step, context, List.of(node));
+            // A check may read every partition of the cluster. The one that has just passed is repeated only for a node
+            // that
+            // still runs and can have received data since.
+            Optional<Outcome> obstacle = before instanceof ProvisionState.Stopped
+                    ? Optional.empty()
+                    : guard.obstacle(step, context, List.of(node));
             if (obstacle.isPresent()) {
                 return obstacle.get();
             }

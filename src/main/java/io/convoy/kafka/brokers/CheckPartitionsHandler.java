@@ -4,6 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Counted;
+import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.KafkaView;
@@ -11,9 +12,11 @@ import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Looks once more, just before anything is done, whether the cluster can be moved: by all the rules by which it was planned. */
@@ -37,9 +40,12 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
     public Outcome advance(CheckPartitions step, StepContext context) {
         LiveCluster live = links.to(context.cluster());
         KafkaView view = live.look();
-        List<Objection> objections = SharedClusterPlan.objections(
+        List<Objection> objections = new ArrayList<>(SharedClusterPlan.objections(
                 SharedClusterMigration.observed(MovingNodes.of(context.cluster()), view, live.quorum())
-                        .surveyed(live, context.now()));
+                        .surveyed(live, context.now())));
+        live.through(AclReader::new).readRights().checkSharedCluster(context.cluster()).stream()
+                .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
+                .forEach(finding -> objections.add(new Objection(finding.message(), finding.remedy())));
         return objections.isEmpty()
                 ? Outcome.done(view.partitions().size() + " partitions have a leader and enough in-sync replicas, and"
                         + " none is being reassigned, on "

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -225,6 +226,11 @@ public final class ClusterEndpointAdmin {
             }
             return false;
         }
+    }
+
+    /** Lets another reader use this connection, for example {@code through(AclReader::new)}. */
+    public <T> T through(BiFunction<Admin, KafkaLook.Answers, T> reader) {
+        return reader.apply(admin, answers);
     }
 
     /** Who may do what here. */

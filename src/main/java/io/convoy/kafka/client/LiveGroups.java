@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -27,7 +28,12 @@ public final class LiveGroups {
         List<String> names = answers.of(listing, "listing groups").stream()
                 .map(GroupListing::groupId)
                 .toList();
-        return answers.of(admin.describeConsumerGroups(names).all(), "describing groups");
+        // A login with Describe on the cluster gets all groups listed. Asking for each names the one that it may not
+        // describe.
+        Map<String, ConsumerGroupDescription> described = new TreeMap<>();
+        new TreeMap<>(admin.describeConsumerGroups(names).describedGroups())
+                .forEach((name, group) -> described.put(name, answers.of(group, "describing group " + name)));
+        return described;
     }
 
     /** All but consumer groups; none before Kafka 4, which does not know them. */

@@ -1,10 +1,14 @@
 package io.convoy.kafka.partitions;
 
 import io.convoy.base.DurationWords;
+import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
+import io.convoy.kafka.acls.AclReader;
+import io.convoy.kafka.acls.LoginRights;
+import io.convoy.kafka.acls.TopicVisibility;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.Objection;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One look at partitions that move: begins what is next, watches what is under way, and waits where nothing may begin. */
 record ReassignmentRound(
@@ -71,7 +76,23 @@ record ReassignmentRound(
 
     Outcome arrived() {
         ThrottleRemoval lifting = throttling.lift(site());
-        return lifting.isDone() ? Arrival.of(view, step, lifting) : Outcome.waiting(lifting.describe(), SOON);
+        Outcome outcome =
+                lifting.isDone() ? Arrival.of(view, step, lifting) : Outcome.waiting(lifting.describe(), SOON);
+        return outcome instanceof Outcome.Done done ? withLogDirectories(done) : outcome;
+    }
+
+    /** The metadata shows no replica of a topic that an ACL hides, so "0 replicas" needs the log directories too. */
+    private Outcome withLogDirectories(Outcome.Done done) {
+        TopicVisibility visibility = live.through(AclReader::new).readVisibility(step.source(), Set.of());
+        return StepObjections.raise(
+                        context,
+                        "Brokers " + step.source() + " still hold topics that ACLs hide from Convoy. "
+                                + LoginRights.HOW_TO_GRANT,
+                        visibility.listHiddenTopics(),
+                        Duration.ofSeconds(5))
+                .orElseGet(
+                        () -> new Outcome.Done(Stream.concat(done.evidence().stream(), Stream.of(visibility.describe()))
+                                .toList()));
     }
 
     /** Asks for all of this. */

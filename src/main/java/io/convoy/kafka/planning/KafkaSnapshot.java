@@ -5,6 +5,7 @@ import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.Clients;
+import io.convoy.kafka.acls.LoginRights;
 import io.convoy.kafka.client.Quorum;
 import io.convoy.kafka.managed.ManagedService;
 import io.convoy.kafka.managed.ServiceTraces;
@@ -15,6 +16,7 @@ import io.convoy.kafka.model.TopicShape;
 import io.convoy.kafka.sharedcluster.Circumstances;
 import io.convoy.kafka.sharedcluster.Circumstances.Metadata;
 import io.convoy.kafka.sharedcluster.Circumstances.Version;
+import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
 import io.convoy.plan.model.ChangePlan;
@@ -29,9 +31,14 @@ import java.util.TreeSet;
  * @param quorum its controllers; empty where its metadata is in ZooKeeper, and where nobody could look
  * @param listeners of its brokers, for clients and for one another
  * @param otherGroups all but consumer groups
+ * @param rights of Convoy's login; empty where they were not read
  */
 record KafkaSnapshot(
-        TwoClusterMigration move, Optional<Quorum> quorum, List<String> listeners, List<OtherGroup> otherGroups) {
+        TwoClusterMigration move,
+        Optional<Quorum> quorum,
+        List<String> listeners,
+        List<OtherGroup> otherGroups,
+        Optional<LoginRights> rights) {
 
     KafkaSnapshot {
         listeners = List.copyOf(listeners);
@@ -40,7 +47,7 @@ record KafkaSnapshot(
 
     /** Of a cluster that has consumer groups only. */
     KafkaSnapshot(TwoClusterMigration move, Optional<Quorum> quorum, List<String> listeners) {
-        this(move, quorum, listeners, List.of());
+        this(move, quorum, listeners, List.of(), Optional.empty());
     }
 
     Cluster cluster() {
@@ -73,6 +80,13 @@ record KafkaSnapshot(
     /** The plan, with what becomes of groups that no step of it follows. */
     ChangePlan withOtherGroups(ChangePlan plan) {
         return plan.with(OtherGroupFindings.of(plan.strategy(), otherGroups, move.nodes()));
+    }
+
+    /** Adds what the plan's strategy needs and Convoy's login may not see or do. */
+    ChangePlan withMissingRights(ChangePlan plan) {
+        boolean isShared = plan.strategy().equals(SharedClusterPlan.STRATEGY);
+        return plan.with(rights.map(login -> isShared ? login.checkSharedCluster(cluster()) : login.checkTwoClusters())
+                .orElse(List.of()));
     }
 
     /** The plan, with what speaks for and against its strategy; one that was proposed is told so by who proposed it. */

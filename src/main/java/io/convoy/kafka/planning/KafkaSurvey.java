@@ -1,6 +1,7 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
@@ -65,6 +66,11 @@ record KafkaSurvey(Function<Cluster, ClusterEndpointAdmin> source) {
     private static KafkaSnapshot whole(MovingNodes nodes, ClusterEndpointAdmin source) {
         TwoClusterMigration move = TwoClusterMigration.of(nodes, source);
         List<String> listeners = List.copyOf(move.sourceBroker().listeners().keySet());
-        return new KafkaSnapshot(move, source.quorum(), listeners, source.otherGroups());
+        return new KafkaSnapshot(
+                move,
+                source.quorum(),
+                listeners,
+                source.otherGroups(),
+                Optional.of(source.through(AclReader::new).readRights()));
     }
 }

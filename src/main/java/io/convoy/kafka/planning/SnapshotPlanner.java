@@ -16,7 +16,7 @@ interface SnapshotPlanner extends Planner {
     ChangePlan draft(String fleet, KafkaSnapshot seen);
 
     default ChangePlan plan(String fleet, KafkaSnapshot seen) {
-        return seen.withOtherGroups(draft(fleet, seen));
+        return seen.withMissingRights(seen.withOtherGroups(draft(fleet, seen)));
     }
 
     List<Fact> facts(KafkaSnapshot seen);

@@ -48,7 +48,7 @@ class KafkaAccessIT {
 
     @BeforeAll
     static void start() throws Exception {
-        TestPair.startSource();
+        TestPair.startSource(TestPair.AUTHORIZER);
         TestPair.createTopic("payments", 2, Map.of());
         TestPair.createTopic("compacted", 1, Map.of("cleanup.policy", "compact"));
     }
@@ -109,7 +109,8 @@ class KafkaAccessIT {
 
     @Test
     void aBrokerWithoutTheListenerBetweenBrokersDoesNotStartAndOneWithOtherListenersGetsNoPartition() {
-        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION).withTargetSettings(TestPair.targetSettings(Map.of()));
+        rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION)
+                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
         LabSteps steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
         ProvisionNodes provision = steps.apply("provision-dc_to", ProvisionNodes.class);
         PlannedNode first = provision.nodes().get(0);
@@ -205,6 +206,22 @@ class KafkaAccessIT {
         assertThat(noCanaryLives()).isTrue();
     }
 
+    @Test
+    void aTopicThatAnAclHidesBlocksPlansTheMoveAndEveryDeletion() throws Exception {
+        rig = AclScenarios.rigWithOrdinaryLogin();
+        try (AclScenarios scenarios = new AclScenarios(rig)) {
+            scenarios.hideTopic();
+        }
+    }
+
+    @Test
+    void missingRightsAndAGroupThatConvoyMayNotDescribeAreNamedWhenPlanning() throws Exception {
+        rig = AclScenarios.rigWithOrdinaryLogin();
+        try (AclScenarios scenarios = new AclScenarios(rig)) {
+            scenarios.withholdRights();
+        }
+    }
+
     private static boolean noCanaryLives() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
@@ -228,7 +245,8 @@ class KafkaAccessIT {
 
     private ChangePlan planned(Access access) {
         rig = new KafkaRig(TestPair.SOURCE, TestPair.DESTINATION, MirrorMakerPlan.STRATEGY)
-                .reachedBy(access, Optional.empty());
+                .reachedBy(access, Optional.empty())
+                .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
         return TwoClusterPlanner.mirrorMaker(KafkaSurvey.ofTwoClusters(rig.links()))
                 .plan("lab", rig.cluster());
     }

@@ -54,7 +54,7 @@ class KafkaSnapshotTest {
                 new OtherGroup("mails", Kind.SHARE, true),
                 new OtherGroup("orders", Kind.SHARE, false),
                 new OtherGroup("totals", Kind.STREAMS, true));
-        KafkaSnapshot seen = new KafkaSnapshot(MOVE, Optional.empty(), List.of(), others);
+        KafkaSnapshot seen = new KafkaSnapshot(MOVE, Optional.empty(), List.of(), others, Optional.empty());
         KafkaSnapshot none = new KafkaSnapshot(MOVE, Optional.empty(), List.of());
         ChangePlan plan = planned(strategy);
 

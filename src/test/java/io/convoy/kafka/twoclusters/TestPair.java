@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 public final class TestPair {
 
     /** Has a cluster heed its ACLs; whoever comes without a name may do everything. */
-    static final Map<String, String> AUTHORIZER = Map.of(
+    public static final Map<String, String> AUTHORIZER = Map.of(
             "authorizer.class.name",
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "allow.everyone.if.no.acl.found",
@@ -56,7 +56,7 @@ public final class TestPair {
     }
 
     /** The same with further settings. */
-    static void startSource(Map<String, String> further) throws Exception {
+    public static void startSource(Map<String, String> further) throws Exception {
         TestLab.rest();
         discard();
         LISTENERS.makeSecrets();
@@ -94,7 +94,7 @@ public final class TestPair {
         }
     }
 
-    static Admin admin(KafkaLayout layout) {
+    public static Admin admin(KafkaLayout layout) {
         return Admin.create(Map.of("bootstrap.servers", layout.bootstrapServers()));
     }
 }

@@ -1,0 +1,203 @@
+package io.convoy.kafka.acls;
+
+import io.convoy.kafka.acls.TopicVisibility.BrokerLogs;
+import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownServerException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Asks a cluster what Convoy's login may see and do. It changes nothing. */
+public final class AclReader {
+
+    /** No ACL is expected to name this topic, so the answer for it is the authorizer's default. */
+    private static final String PROBE = "convoy-visibility-probe";
+
+    private static final String ANY = "*";
+
+    /** A broker that has just died is listed for some more seconds, and must not hold up the poll for long. */
+    private static final int LOG_DIRS_TIMEOUT_MILLIS = 8_000;
+
+    private final Admin admin;
+    private final KafkaLook.Answers answers;
+
+    public AclReader(Admin admin, KafkaLook.Answers answers) {
+        this.admin = admin;
+        this.answers = answers;
+    }
+
+    /** Reads the log directories of all live brokers. */
+    public TopicVisibility readVisibility() {
+        Set<Integer> alive = listLiveBrokers();
+        return readVisibility(alive, alive, Set.of());
+    }
+
+    /**
+     * Reads the log directories of these brokers; one that is down is reported as unread.
+     *
+     * @param suspects topics that were hidden earlier, and stay so until the login may describe them
+     */
+    public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects) {
+        return readVisibility(brokers, listLiveBrokers(), suspects);
+    }
+
+    private TopicVisibility readVisibility(Collection<Integer> asked, Set<Integer> alive, Set<String> suspects) {
+        List<BrokerLogs> brokers = readLogDirectories(asked, alive);
+        Set<String> listed = listTopics();
+        Set<String> unlisted = new HashSet<>(suspects);
+        brokers.forEach(broker -> unlisted.addAll(broker.bytesByTopic().keySet()));
+        unlisted.removeAll(listed);
+        return new TopicVisibility(brokers, findDenied(unlisted), findDeniedPatterns(listed));
+    }
+
+    /** Reads the operations that the login may perform on the cluster and on each listed topic. */
+    public LoginRights readRights() {
+        Set<AclOperation> onCluster = answers.of(
+                admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                        .authorizedOperations(),
+                "describing the login's rights on the cluster");
+        Map<String, Set<AclOperation>> onTopics = new HashMap<>();
+        answers.of(
+                        admin.describeTopics(
+                                        listTopics(), new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                                .allTopicNames(),
+                        "describing the login's rights on topics")
+                .forEach((name, topic) -> Optional.ofNullable(topic.authorizedOperations())
+                        .filter(operations -> !operations.isEmpty())
+                        .ifPresent(operations -> onTopics.put(name, operations)));
+        return new LoginRights(
+                Optional.ofNullable(onCluster).filter(operations -> !operations.isEmpty()), onTopics, readVisibility());
+    }
+
+    private Set<Integer> listLiveBrokers() {
+        return answers.of(admin.describeCluster().nodes(), "describing the cluster").stream()
+                .map(Node::id)
+                .collect(Collectors.toSet());
+    }
+
+    private Set<String> listTopics() {
+        return answers.of(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics");
+    }
+
+    private List<BrokerLogs> readLogDirectories(Collection<Integer> asked, Set<Integer> alive) {
+        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures = admin.describeLogDirs(
+                        asked.stream().filter(alive::contains).toList(),
+                        new DescribeLogDirsOptions().timeoutMs(LOG_DIRS_TIMEOUT_MILLIS))
+                .descriptions();
+        return asked.stream()
+                .sorted()
+                .map(id -> Optional.ofNullable(futures.get(id))
+                        .map(future -> toBrokerLogs(id, future))
+                        .orElseGet(() -> new BrokerLogs(id, Map.of(), Optional.of("the broker is down"))))
+                .toList();
+    }
+
+    private BrokerLogs toBrokerLogs(int id, KafkaFuture<Map<String, LogDirDescription>> future) {
+        String doing = "describing the log directories of broker " + id;
+        if (awaitError(future, doing, RetriableException.class::isInstance).isPresent()) {
+            return new BrokerLogs(id, Map.of(), Optional.of("the broker did not answer"));
+        }
+        Map<String, Long> bytes = new HashMap<>();
+        Set<String> offline = new TreeSet<>();
+        answers.of(future, doing).forEach((path, directory) -> {
+            directory
+                    .replicaInfos()
+                    .forEach((partition, replica) -> bytes.merge(partition.topic(), replica.size(), Long::sum));
+            if (directory.error() != null) {
+                offline.add(path);
+            }
+        });
+        return new BrokerLogs(
+                id,
+                bytes,
+                offline.isEmpty() ? Optional.empty() : Optional.of("offline: " + String.join(", ", offline)));
+    }
+
+    /** Kafka refuses to describe a forbidden name whether or not the topic exists, so one name stands for each pattern. */
+    private Set<String> findDeniedPatterns(Set<String> listed) {
+        KafkaFuture<Collection<AclBinding>> acls =
+                admin.describeAcls(AclBindingFilter.ANY).values();
+        Optional<Throwable> error = awaitError(
+                acls,
+                "listing ACLs",
+                cause -> cause instanceof SecurityDisabledException
+                        || cause instanceof UnknownServerException
+                        || cause instanceof UnsupportedVersionException);
+        if (error.isPresent()) {
+            // An authorizer that cannot list its rules may hide any topic.
+            return error.get() instanceof SecurityDisabledException ? Set.of() : Set.of(ANY);
+        }
+        Map<String, String> patternByProbe = new HashMap<>(Map.of(PROBE, ANY));
+        for (AclBinding acl : answers.of(acls, "listing ACLs")) {
+            ResourcePattern pattern = acl.pattern();
+            if (pattern.resourceType() == ResourceType.TOPIC && pattern.patternType() == PatternType.PREFIXED) {
+                patternByProbe.put(pattern.name() + PROBE, pattern.name() + ANY);
+            } else if (pattern.resourceType() == ResourceType.TOPIC
+                    && !pattern.name().equals(ANY)) {
+                patternByProbe.put(pattern.name(), pattern.name());
+            }
+        }
+        patternByProbe.keySet().removeAll(listed);
+        patternByProbe.keySet().retainAll(findDenied(patternByProbe.keySet()));
+        return new HashSet<>(patternByProbe.values());
+    }
+
+    private Set<String> findDenied(Set<String> topics) {
+        Set<String> denied = new HashSet<>();
+        admin.describeTopics(List.copyOf(topics)).topicNameValues().forEach((topic, future) -> awaitError(
+                        future,
+                        "describing topic " + topic,
+                        cause -> cause instanceof TopicAuthorizationException
+                                || cause instanceof UnknownTopicOrPartitionException
+                                || cause instanceof InvalidTopicException)
+                .filter(TopicAuthorizationException.class::isInstance)
+                .ifPresent(cause -> denied.add(topic)));
+        return denied;
+    }
+
+    /** Waits for the answer and returns its error if that is an expected one. Any other error is thrown. */
+    private Optional<Throwable> awaitError(KafkaFuture<?> future, String doing, Predicate<Throwable> isExpected) {
+        try {
+            answers.of(future, doing);
+            return Optional.empty();
+        } catch (UnreachableKafkaException e) {
+            return Optional.of(future.toCompletionStage()
+                    .toCompletableFuture()
+                    .handle((value, thrown) ->
+                            Optional.ofNullable(thrown instanceof CompletionException ? thrown.getCause() : thrown))
+                    .getNow(Optional.empty())
+                    .filter(isExpected)
+                    .orElseThrow(() -> e));
+        }
+    }
+}

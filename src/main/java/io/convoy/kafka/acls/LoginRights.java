@@ -1,0 +1,113 @@
+package io.convoy.kafka.acls;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Target;
+import io.convoy.kafka.model.InternalTopics;
+import io.convoy.kafka.model.Objection;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.Finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
+
+/**
+ * What Convoy's login may do in the source cluster, compared with what a strategy needs.
+ *
+ * <p>Describe and DescribeConfigs on the cluster, and Describe on every group, are not compared: without them the cluster cannot be
+ * observed at all, and that error names the resource.
+ *
+ * @param onCluster empty if the brokers do not report authorized operations
+ * @param onTopics of the listed topics for which the brokers report them
+ */
+public record LoginRights(
+        Optional<Set<AclOperation>> onCluster, Map<String, Set<AclOperation>> onTopics, TopicVisibility visibility) {
+
+    /** An ACL on {@code Topic:*} would end the open access of every other client to the topics that have no ACL yet. */
+    public static final String HOW_TO_GRANT =
+            "Make Convoy's login a super user, or grant it the ACLs in docs/kafka-guards.md."
+                    + " With allow.everyone.if.no.acl.found=true, add ACLs only to resources that already have one.";
+
+    public LoginRights {
+        onTopics = Map.copyOf(onTopics);
+    }
+
+    /** Lists what a move within one cluster lacks. */
+    public List<Finding> checkSharedCluster(Cluster cluster) {
+        List<Finding> findings = checkVisibility();
+        Stream.of(AclOperation.ALTER, AclOperation.ALTER_CONFIGS)
+                .filter(operation -> onCluster
+                        .filter(allowed -> !allowed.contains(operation))
+                        .isPresent())
+                .forEach(operation ->
+                        findings.add(lack(operation, "the cluster", "to reassign partitions and configure brokers")));
+        checkTopics(AclOperation.READ, InternalTopics::isNone, "to list their producers")
+                .ifPresent(findings::add);
+        if (cluster.target().flatMap(Target::throttle).isPresent()) {
+            checkTopics(AclOperation.ALTER_CONFIGS, topic -> true, "to throttle their copies")
+                    .ifPresent(findings::add);
+        }
+        cluster.target()
+                .flatMap(Target::canaryTopic)
+                .flatMap(canary -> checkTopics(AclOperation.WRITE, canary::equals, "for the canary"))
+                .ifPresent(findings::add);
+        return findings;
+    }
+
+    /** Lists what a move into a second cluster lacks in the source. */
+    public List<Finding> checkTwoClusters() {
+        List<Finding> findings = checkVisibility();
+        checkTopics(AclOperation.READ, InternalTopics::isNone, "to verify that their last records are copied or read")
+                .ifPresent(findings::add);
+        return findings;
+    }
+
+    private List<Finding> checkVisibility() {
+        List<Finding> findings = new ArrayList<>();
+        if (!visibility.hidden().isEmpty()) {
+            findings.add(new Finding(
+                    Severity.BLOCKER,
+                    "hidden topics",
+                    "The brokers' log directories hold topics that Convoy's login may not describe: "
+                            + Objection.names(visibility.hidden())
+                            + ". They would not be moved, and would be deleted with the old brokers.",
+                    HOW_TO_GRANT));
+        }
+        List<String> patterns = visibility.deniedPatterns().stream()
+                .filter(pattern -> !visibility.hidden().contains(pattern))
+                .toList();
+        if (!patterns.isEmpty()) {
+            findings.add(new Finding(
+                    Severity.WARNING,
+                    "hidden topics",
+                    "Convoy cannot show that its login would see topics named " + Objection.names(patterns)
+                            + ". If a broker's log directories cannot be read, for example once it has stopped, its deletion waits for that right or for an override.",
+                    HOW_TO_GRANT));
+        }
+        return findings;
+    }
+
+    private Optional<Finding> checkTopics(AclOperation operation, Predicate<String> isNeeded, String purpose) {
+        List<String> lacking = onTopics.entrySet().stream()
+                .filter(topic ->
+                        isNeeded.test(topic.getKey()) && !topic.getValue().contains(operation))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(lack(operation, "topics " + Objection.names(lacking), purpose));
+    }
+
+    private static Finding lack(AclOperation operation, String resource, String purpose) {
+        return new Finding(
+                Severity.BLOCKER,
+                "ACLs",
+                "Convoy's login lacks " + operation + " on " + resource + ", which it needs " + purpose + ".",
+                HOW_TO_GRANT);
+    }
+}

@@ -1,0 +1,134 @@
+package io.convoy.kafka.acls;
+
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the topics that Convoy's login can list with two other sources: the brokers' log directories and the ACLs.
+ *
+ * <p>Kafka leaves a topic out of every listing, without an error, if the login may not describe it. Its log directories are still
+ * reported. A directory of a deleted topic is told apart by describing the topic by name, which fails with a different error.
+ *
+ * @param brokers the log directories of the brokers that were asked
+ * @param hidden topics that were found in a log directory and that the login may not describe
+ * @param deniedPatterns names under which a topic would be hidden, whether or not one exists; a prefix ends with {@code *}
+ */
+public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<String> deniedPatterns) {
+
+    public TopicVisibility {
+        brokers = List.copyOf(brokers);
+        hidden = Collections.unmodifiableSet(new TreeSet<>(hidden));
+        deniedPatterns = Collections.unmodifiableSet(new TreeSet<>(deniedPatterns));
+    }
+
+    /**
+     * The log directories of one broker.
+     *
+     * @param bytesByTopic every topic with a partition in a readable directory
+     * @param failure why the broker, or one of its directories, could not be read
+     */
+    public record BrokerLogs(int id, Map<String, Long> bytesByTopic, Optional<String> failure) {
+
+        public BrokerLogs {
+            bytesByTopic = Map.copyOf(bytesByTopic);
+        }
+    }
+
+    /** Names the loss of each hidden topic. */
+    public List<StepObjection> listHiddenTopics() {
+        return hidden.stream()
+                .map(topic -> StepObjection.loss(
+                        "topic",
+                        topic,
+                        "Convoy's login may not describe this topic, so it was neither moved nor checked"
+                                + describeHolders(topic)))
+                .toList();
+    }
+
+    /** Also names what may be hidden on a broker that could not be read: there an empty listing proves nothing. */
+    public List<StepObjection> listLosses() {
+        List<StepObjection> losses = new ArrayList<>(listHiddenTopics());
+        List<Integer> unread = listUnreadBrokers();
+        if (!unread.isEmpty()) {
+            deniedPatterns.stream()
+                    .filter(pattern -> !hidden.contains(pattern))
+                    .forEach(pattern -> losses.add(StepObjection.loss(
+                            "hidden-topics",
+                            pattern,
+                            "Convoy's login may not describe such topics, and cannot look for them in the log directories of brokers "
+                                    + unread)));
+        }
+        return losses;
+    }
+
+    /** Returns the size of each topic in the log directories, over all replicas. */
+    public Map<String, Long> bytesByTopic() {
+        Map<String, Long> bytes = new TreeMap<>();
+        brokers.forEach(broker -> broker.bytesByTopic().forEach((topic, size) -> bytes.merge(topic, size, Long::sum)));
+        return bytes;
+    }
+
+    /** States the result in one sentence for a step's evidence. */
+    public String describe() {
+        List<Integer> unread = listUnreadBrokers();
+        List<Integer> read = brokers.stream()
+                .map(BrokerLogs::id)
+                .filter(id -> !unread.contains(id))
+                .toList();
+        return "Topics hidden from Convoy in the log directories of brokers " + read + ": "
+                + (hidden.isEmpty() ? "none" : String.join(", ", hidden))
+                + (unread.isEmpty() ? "" : "; those of brokers " + unread + " could not be read");
+    }
+
+    public Measurement toMeasurement(String title, Instant at) {
+        List<List<String>> rows = brokers.stream()
+                .map(broker -> List.of(
+                        String.valueOf(broker.id()),
+                        broker.failure().orElse("read"),
+                        broker.failure().isPresent() && broker.bytesByTopic().isEmpty()
+                                ? "unknown"
+                                : String.valueOf(broker.bytesByTopic().size()),
+                        hidden.stream()
+                                .filter(broker.bytesByTopic()::containsKey)
+                                .collect(Collectors.joining(", "))))
+                .toList();
+        List<String> unobserved = new ArrayList<>();
+        unobserved.add(
+                "Rules of an authorizer that does not list them as ACLs show only for topics in a readable log directory.");
+        if (!deniedPatterns.isEmpty()) {
+            unobserved.add("The login may not describe topics named " + String.join(", ", deniedPatterns) + ".");
+        }
+        return new Measurement(
+                title,
+                at,
+                "DescribeLogDirs of each broker was compared with the listed topics. Each unlisted topic, and each topic pattern of the ACLs, was described by name.",
+                List.of("broker", "log directories", "topics in them", "hidden from Convoy"),
+                rows,
+                unobserved);
+    }
+
+    private List<Integer> listUnreadBrokers() {
+        return brokers.stream()
+                .filter(broker -> broker.failure().isPresent())
+                .map(BrokerLogs::id)
+                .toList();
+    }
+
+    private String describeHolders(String topic) {
+        List<Integer> holders = brokers.stream()
+                .filter(broker -> broker.bytesByTopic().containsKey(topic))
+                .map(BrokerLogs::id)
+                .toList();
+        return holders.isEmpty() ? "" : "; it is on brokers " + holders;
+    }
+}

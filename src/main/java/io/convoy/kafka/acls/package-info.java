@@ -1,0 +1,5 @@
+/** Finds out what a cluster's ACLs hide from Convoy's login or deny to it. Begin with {@link TopicVisibility}. */
+@NullMarked
+package io.convoy.kafka.acls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.acls.LoginRights;
+import io.convoy.kafka.acls.TopicVisibility;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The hidden topics that a run has found. They are remembered because their log directories cannot be read once their brokers stop.
+ */
+record HiddenTopics(List<String> names) {
+
+    static final Duration RECHECK = Duration.ofSeconds(5);
+
+    /** Reads the log directories of these brokers, and keeps the result for later polls and for the evidence. */
+    static TopicVisibility read(
+            ClusterContents contents, Collection<Integer> brokers, String datacenter, StepContext context) {
+        String key = "kafka/hidden-topics/" + datacenter;
+        List<String> known = context.notes()
+                .find(key, HiddenTopics.class)
+                .map(HiddenTopics::names)
+                .orElse(List.of());
+        TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(known));
+        context.notes().keep(key, new HiddenTopics(List.copyOf(visibility.hidden())));
+        // The last reading of all directories stays in the evidence, beside the readings while the brokers stop.
+        boolean isComplete = visibility.brokers().stream()
+                .allMatch(broker -> broker.failure().isEmpty());
+        context.notes()
+                .measure(
+                        "kafka/log-directories/" + datacenter + (isComplete ? "" : "/partial"),
+                        visibility.toMeasurement(
+                                "Log directories in " + datacenter
+                                        + (isComplete ? " before the brokers were stopped" : " with brokers down"),
+                                context.now()));
+        return visibility;
+    }
+
+    static Optional<Outcome> raise(TopicVisibility visibility, StepContext context) {
+        return StepObjections.raise(
+                context,
+                "Nothing is deleted, because ACLs hide topics from Convoy. " + LoginRights.HOW_TO_GRANT,
+                visibility.listLosses(),
+                RECHECK);
+    }
+}

@@ -1,0 +1,105 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.config.BrokerTemplate;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep.JoinBrokers;
+import io.convoy.plan.model.KafkaStep.LeaveBrokers;
+import io.convoy.plan.model.PlannedBroker;
+import io.convoy.plan.model.PlannedNode;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lets no broker of a shared cluster be stopped, unregistered or deleted while it may hold a topic that Convoy cannot see.
+ *
+ * <p>The steps themselves check the replicas in the cluster's metadata. This guard proves that the metadata is complete: by the log
+ * directories of a broker that runs, and by the ACLs for one that is down.
+ */
+@Singleton
+public final class HiddenTopicsGuard implements DeletionGuard {
+
+    private final ClusterContents.Source clusters;
+
+    @Inject
+    public HiddenTopicsGuard(KafkaConnections connections) {
+        this(LiveContents.of(connections));
+    }
+
+    HiddenTopicsGuard(ClusterContents.Source clusters) {
+        this.clusters = clusters;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return findDatacenter(step, position.plan())
+                .map(datacenter -> StepObjection.loss(
+                        "brokers", datacenter, "Every topic on these brokers that Convoy's login may not describe"));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        ClusterContents contents = clusters.openShared(context.cluster());
+        String datacenter = findDatacenter(step, position.plan()).orElseThrow();
+        return HiddenTopics.raise(
+                HiddenTopics.read(contents, listLeaving(step, contents), datacenter, context), context);
+    }
+
+    private static Optional<String> findDatacenter(Step step, ChangePlan plan) {
+        if (step instanceof LeaveBrokers leave) {
+            return Optional.of(leave.datacenter());
+        }
+        return step instanceof RetireNodes retire
+                        && retire.software().equals(BrokerTemplate.SOFTWARE)
+                        && hasBrokers(retire, plan)
+                ? Optional.of(retire.datacenter())
+                : Optional.empty();
+    }
+
+    /** Dedicated controllers have no log directories with topics, and the plans of two clusters have other guards. */
+    private static boolean hasBrokers(RetireNodes retire, ChangePlan plan) {
+        Set<String> names = retire.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
+        return plan.steps().stream()
+                .map(PlannedStep::apply)
+                .flatMap(HiddenTopicsGuard::listBrokers)
+                .anyMatch(broker -> names.contains(broker.node()));
+    }
+
+    private static Stream<PlannedBroker> listBrokers(Step step) {
+        if (step instanceof JoinBrokers join) {
+            return join.brokers().stream();
+        }
+        return step instanceof LeaveBrokers leave ? leave.brokers().stream() : Stream.empty();
+    }
+
+    private static Set<Integer> listLeaving(Step step, ClusterContents contents) {
+        if (!(step instanceof RetireNodes retire)) {
+            return listBrokers(step).map(PlannedBroker::id).collect(Collectors.toSet());
+        }
+        // A node that was recreated may run under another id than the plan's.
+        Set<Integer> leaving = new TreeSet<>();
+        Set<String> hosts = new HashSet<>();
+        for (PlannedNode node : retire.nodes()) {
+            node.number().ifPresent(leaving::add);
+            node.address().ifPresent(hosts::add);
+        }
+        contents.readBrokers().brokers().stream()
+                .filter(broker -> hosts.contains(broker.host()))
+                .forEach(broker -> leaving.add(broker.id().value()));
+        return leaving;
+    }
+}

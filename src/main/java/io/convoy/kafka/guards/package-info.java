@@ -1,0 +1,5 @@
+/** Repeats the proofs before Kafka brokers or topics are deleted. Each guard reads through {@link ClusterContents}. */
+@NullMarked
+package io.convoy.kafka.guards;
+
+import org.jspecify.annotations.NullMarked;

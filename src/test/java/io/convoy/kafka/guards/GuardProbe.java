@@ -1,0 +1,50 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepDriver;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Polls one guard at a step of a plan, as the runner does before the step's handler. */
+public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, DeletionGuard guard) {
+
+    /** Returns what the guard says; empty if the step may act. */
+    public Optional<Outcome> check(String word, Direction direction) {
+        PlannedStep planned = plan.steps().stream()
+                .filter(step -> step.id().word().equals(word))
+                .findFirst()
+                .orElseThrow();
+        Step step = direction == Direction.FORWARD
+                ? planned.apply()
+                : planned.undo().step().orElseThrow();
+        Position position = new Position(plan, plan.steps().indexOf(planned), direction);
+        if (guard.findRisk(step, position).isEmpty()) {
+            throw new AssertionError(guard + " does not apply to " + word);
+        }
+        Instant now = Instant.now();
+        StepContext context =
+                new StepContext(StepDriver.RUN, planned.id(), direction, cluster, 1, now, now, Optional.empty(), notes);
+        return new DeletionGuards(List.of(guard)).check(step, position, context);
+    }
+
+    /** Returns the names of the objections. */
+    public List<String> listObjections(String word, Direction direction) {
+        return check(word, direction).stream()
+                .flatMap(outcome -> StepObjections.listIn(outcome).stream())
+                .map(StepObjection::name)
+                .toList();
+    }
+}
