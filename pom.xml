@@ -50,6 +50,9 @@
     <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=384m</tests.jvm>
     <sbom.phase>none</sbom.phase>
+    <!-- .ci/full gives each of its lanes its own. -->
+    <it.directory>target</it.directory>
+    <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <argLine/>
   </properties>
 
@@ -442,7 +445,10 @@
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
             <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>
+            <it.directory>${it.directory}</it.directory>
           </systemPropertyVariables>
+          <reportsDirectory>${it.reports}</reportsDirectory>
+          <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <trimStackTrace>true</trimStackTrace>
           <!-- Tests of one package share clusters. -->
           <runOrder>alphabetical</runOrder>

@@ -10,7 +10,6 @@ import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.nodes.ZooKeeperLayout;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1800)
 class KafkaStrategiesIT {
 
-    private static final DemoPlace PLACE = new DemoPlace(Path.of("target").toAbsolutePath());
+    private static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
     private static final KafkaLayout OLD =
             KafkaLayout.first("trips", "old", "127.33.1", 1).withSettings(ClicksAndViews.ALONE);
     private static final String BEFORE = OLD.bootstrapServers();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 class KilledConvoyKafkaIT {
 
     // The server's lab is the test's, target/lab.
-    private static final DemoPlace PLACE = new DemoPlace(Path.of("target").toAbsolutePath());
+    private static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
     private static final String BEFORE = TestKafka.SOURCE.bootstrapServers();
 
     private static TestConvoy convoy;

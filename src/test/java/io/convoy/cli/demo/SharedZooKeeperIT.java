@@ -7,7 +7,6 @@ import io.convoy.lab.kafkaclients.KafkaWitness;
 import io.convoy.lab.kafkaclients.KafkaWitnessReport;
 import io.convoy.lab.nodes.TestKafka;
 import io.convoy.lab.nodes.TestLab;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class SharedZooKeeperIT {
 
-    private static final DemoPlace PLACE = new DemoPlace(Path.of("target").toAbsolutePath());
+    private static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
 
     private static TestConvoy convoy;
     private static KafkaWitness witness;

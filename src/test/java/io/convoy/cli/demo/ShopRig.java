@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /** The K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, its clients, and a whole Convoy. */
 record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements AutoCloseable {
 
-    static final DemoPlace PLACE = new DemoPlace(Path.of("target").toAbsolutePath());
+    static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
     static final Duration LONGEST = Duration.ofMinutes(15);
 
     /** Fails where there is no API server, and says how to get one. */

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The one lab of a test JVM: a source cluster that tests share, started when first asked for and ended with the JVM. */
 public final class TestLab {
 
+    /** Holds the lab, and the home of a Convoy that provisions in it. Test JVMs that run side by side have one each. */
+    public static final Path DIRECTORY =
+            Path.of(System.getProperty("it.directory", "target")).toAbsolutePath();
+
     public static final ClusterName CLUSTER = new ClusterName("orders");
     public static final DatacenterLayout SOURCE = DatacenterLayout.first(CLUSTER.value(), "dc_old", "127.11.1", 3)
             .withSettings(Map.of("network_authorizer", "CassandraNetworkAuthorizer"));
@@ -30,7 +34,7 @@ public final class TestLab {
     public static synchronized Lab lab() {
         Lab opened = lab;
         if (opened == null) {
-            opened = Lab.open(LabHome.standard(), Path.of("target", "lab"));
+            opened = Lab.open(LabHome.standard(), DIRECTORY.resolve("lab"));
             opened.clear();
             lab = opened;
         }
