@@ -15,11 +15,15 @@ findings:
     remedy: "To avoid this, set auto.leader.rebalance.enable=false on the old controllers and restart them one by one before the move. Kafka cannot change it while they run. New brokers take the setting over as it is."
   - severity: NOTE
     subject: producers
-    message: "Old brokers run with replica.fetch.backoff.ms=1000 and replica.fetch.wait.max.ms=500. While leaders are elected, producers with acks=all wait for them: one to two and a half seconds at most were measured with Kafka's defaults (1000, 500), more than a second even with one partition at a time. This loses, duplicates or reorders no record."
+    message: "Old brokers run with replica.fetch.backoff.ms=1000 and replica.fetch.wait.max.ms=500. While leaders are elected, producers with acks=all wait for them: one to two and a half seconds at most were measured with Kafka's defaults (1000, 500), more than a second even with one partition at a time."
     remedy: "If you can restart them before the move, do so one by one with replica.fetch.backoff.ms=50 and replica.fetch.wait.max.ms=100: then 0.3 s were measured. Otherwise expect these waits."
+  - severity: WARNING
+    subject: acks
+    message: "Every partition changes its leader, and producers with acks=1 or acks=0 can lose records at each change without an error. acks=1 is the default of Java clients before 3.0. Brokers do not report a producer's acks, and the loss does not show in offsets."
+    remedy: Have every producer that must not lose records use acks=all before partitions move.
   - severity: NOTE
     subject: clients
-    message: "A running client keeps working with an old bootstrap list after the old brokers have stopped, but fails at its next restart. Convoy finds group members and producers that were not restarted, and clients that send requests to old brokers, but not clients that are switched off during the move."
+    message: "A running client keeps working with an old bootstrap list after the old brokers have stopped, but fails at its next restart. Convoy finds group members and idempotent producers that were not restarted, and clients that send requests to old brokers, but not clients that are switched off during the move."
     remedy: "When the cutover step has started, change bootstrap.servers of every client and restart it."
 facts:
   - name: observed
@@ -162,7 +166,23 @@ steps:
     why: "A broker applies its own settings to the partitions that it gets. With a shorter retention it would delete records, without the authorizer it would let every client in, and in the wrong rack it would break the placement of replicas."
     expected: PT1M
     limit: PT15M
-  - id: 040-move-partitions
+  - id: 040-measure-before
+    phase: partitions
+    title: Record offsets before the move
+    apply:
+      step: measure-offsets
+      datacenters: []
+      baseline: true
+    undo:
+      step:
+        step: measure-offsets
+        datacenters: []
+        baseline: false
+      why: The offsets after the rollback are recorded for the evidence.
+    why: The evidence compares them with the offsets after the move.
+    expected: PT10S
+    limit: PT15M
+  - id: 050-move-partitions
     phase: partitions
     title: Move every partition to dc_new
     apply:
@@ -196,7 +216,7 @@ steps:
     why: "One replica of each partition crosses the link and becomes leader; the others copy from it locally. This sends a third of the bytes over the link. Up to 3 partitions at a time per broker keep producers' longest wait near half a second, except while leaders are elected; a replica is dropped only when min.insync.replicas others are in sync. Each broker uses at most 20MiB a second for copies from the old brokers, so that clients keep the rest: less while other partitions lag, and up to twice as much while clients write so fast that a copy would never end. Copies between the new brokers are not throttled."
     expected: PT1M51S
     limit: PT15M
-  - id: 050-share-votes
+  - id: 060-share-votes
     phase: controllers
     title: Add the controllers of dc_new as voters
     apply:
@@ -219,7 +239,7 @@ steps:
     why: "One voter at a time, so that two separate majorities can never form. The old controllers keep their votes while the old brokers run, because these find the active controller only through them."
     expected: PT1M
     limit: PT15M
-  - id: 060-name-clients
+  - id: 070-name-clients
     phase: cutover
     title: Make brokers count requests per client id
     apply:
@@ -233,7 +253,7 @@ steps:
     why: "Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so high that it is never reached. It limits no client."
     expected: PT10S
     limit: PT15M
-  - id: 070-cutover
+  - id: 080-cutover
     phase: cutover
     title: Move the clients' bootstrap.servers from dc_old to dc_new
     apply:
@@ -255,21 +275,22 @@ steps:
         step: gate
         question: "Does bootstrap.servers of every client name brokers of dc_old, and none of dc_new?"
       why: "Both lists work until the old brokers stop. After a rollback, clients need the old list again."
-    why: "Running clients have followed the leaders automatically. But a client that restarts first uses its bootstrap list, and dc_old is about to stop. Give every client a list with brokers of dc_new and restart it. Convoy lists the clients that have not restarted since this step began, and those that still send requests to dc_old."
+    why: "Running clients have followed the leaders automatically. But a client that restarts first uses its bootstrap list, and dc_old is about to stop. Give every client a list with brokers of dc_new and restart it. Convoy lists the clients that have not restarted since this step began, and every client that it sees sending a request to dc_old."
     expected: PT20S
     limit: PT168H
-  - id: 080-forget-clients
+  - id: 090-measure-after
     phase: cutover
-    title: Make brokers count requests as before
+    title: Compare offsets with those before the move
     apply:
-      step: name-clients
-      named: false
+      step: measure-offsets
+      datacenters: []
+      baseline: false
     undo:
-      why: A rollback does not need it.
-    why: This removes Convoy's temporary quota.
+      why: This step changes nothing.
+    why: "The evidence then shows each start offset that advanced and each end offset that went back, before the old brokers are deleted."
     expected: PT10S
     limit: PT15M
-  - id: 090-point-of-no-return
+  - id: 100-point-of-no-return
     phase: point of no return
     title: Give up the brokers of dc_old
     apply:
@@ -277,10 +298,10 @@ steps:
       statement: From here on the brokers of dc_old are stopped and their disks are deleted. A client that is switched off now must not come back with only their addresses.
     undo:
       why: This is the point of no return.
-    why: "They hold no data any more, but going back would mean creating them again."
+    why: "Their partitions have moved, but going back would mean creating the brokers again."
     expected: PT15M
     limit: PT168H
-  - id: 100-retire-dc_old
+  - id: 110-retire-dc_old
     phase: retirement
     title: Stop the brokers of dc_old
     apply:
@@ -306,10 +327,10 @@ steps:
         PLAINTEXT: 9092
     undo:
       why: The point of no return has been passed.
-    why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime. Those that vote stop one at a time, the active one last, and lose their votes (kafka-metadata-quorum.sh remove-controller) before they are deleted."
+    why: "Right before they stop, Convoy checks again for replicas and for clients, and first moves partitions that were created in the meantime. Those that vote stop one at a time, the active one last, and lose their votes (kafka-metadata-quorum.sh remove-controller) before they are deleted."
     expected: PT3M
     limit: PT15M
-  - id: 110-leave-dc_old
+  - id: 120-leave-dc_old
     phase: retirement
     title: Unregister the brokers of dc_old
     apply:
@@ -328,6 +349,17 @@ steps:
     undo:
       why: The point of no return has been passed.
     why: "A stopped broker that is still registered counts when topics are created, and shows up as down."
+    expected: PT10S
+    limit: PT15M
+  - id: 130-forget-clients
+    phase: retirement
+    title: Make brokers count requests as before
+    apply:
+      step: name-clients
+      named: false
+    undo:
+      why: The point of no return has been passed.
+    why: This removes Convoy's temporary quota.
     expected: PT10S
     limit: PT15M
 overview:

@@ -19,11 +19,15 @@ findings:
     remedy: "To avoid this, set auto.leader.rebalance.enable=false on the old controllers and restart them one by one before the move. Kafka cannot change it while they run. New brokers take the setting over as it is."
   - severity: NOTE
     subject: producers
-    message: "Old brokers run with replica.fetch.backoff.ms=1000 and replica.fetch.wait.max.ms=500. While leaders are elected, producers with acks=all wait for them: one to two and a half seconds at most were measured with Kafka's defaults (1000, 500), more than a second even with one partition at a time. This loses, duplicates or reorders no record."
+    message: "Old brokers run with replica.fetch.backoff.ms=1000 and replica.fetch.wait.max.ms=500. While leaders are elected, producers with acks=all wait for them: one to two and a half seconds at most were measured with Kafka's defaults (1000, 500), more than a second even with one partition at a time."
     remedy: "If you can restart them before the move, do so one by one with replica.fetch.backoff.ms=50 and replica.fetch.wait.max.ms=100: then 0.3 s were measured. Otherwise expect these waits."
+  - severity: WARNING
+    subject: acks
+    message: "Every partition changes its leader, and producers with acks=1 or acks=0 can lose records at each change without an error. acks=1 is the default of Java clients before 3.0. Brokers do not report a producer's acks, and the loss does not show in offsets."
+    remedy: Have every producer that must not lose records use acks=all before partitions move.
   - severity: NOTE
     subject: clients
-    message: "A running client keeps working with an old bootstrap list after the old brokers have stopped, but fails at its next restart. Convoy finds group members and producers that were not restarted, and clients that send requests to old brokers, but not clients that are switched off during the move."
+    message: "A running client keeps working with an old bootstrap list after the old brokers have stopped, but fails at its next restart. Convoy finds group members and idempotent producers that were not restarted, and clients that send requests to old brokers, but not clients that are switched off during the move."
     remedy: "When the cutover step has started, change bootstrap.servers of every client and restart it."
 facts:
   - name: observed
@@ -266,7 +270,23 @@ steps:
     why: "A broker applies its own settings to the partitions that it gets. With a shorter retention it would delete records, without the authorizer it would let every client in, and in the wrong rack it would break the placement of replicas."
     expected: PT1M
     limit: PT15M
-  - id: 060-move-partitions
+  - id: 060-measure-before
+    phase: partitions
+    title: Record offsets before the move
+    apply:
+      step: measure-offsets
+      datacenters: []
+      baseline: true
+    undo:
+      step:
+        step: measure-offsets
+        datacenters: []
+        baseline: false
+      why: The offsets after the rollback are recorded for the evidence.
+    why: The evidence compares them with the offsets after the move.
+    expected: PT10S
+    limit: PT15M
+  - id: 070-move-partitions
     phase: partitions
     title: Move every partition to kafka_new
     apply:
@@ -298,7 +318,7 @@ steps:
     why: "One replica of each partition crosses the link and becomes leader; the others copy from it locally. This sends a third of the bytes over the link. Up to 3 partitions at a time per broker keep producers' longest wait near half a second, except while leaders are elected; a replica is dropped only when min.insync.replicas others are in sync."
     expected: PT1M40S
     limit: PT15M
-  - id: 070-name-clients
+  - id: 080-name-clients
     phase: cutover
     title: Make brokers count requests per client id
     apply:
@@ -312,7 +332,7 @@ steps:
     why: "Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so high that it is never reached. It limits no client."
     expected: PT10S
     limit: PT15M
-  - id: 080-cutover
+  - id: 090-cutover
     phase: cutover
     title: Move the clients' bootstrap.servers from kafka_old to kafka_new
     apply:
@@ -334,21 +354,22 @@ steps:
         step: gate
         question: "Does bootstrap.servers of every client name brokers of kafka_old, and none of kafka_new?"
       why: "Both lists work until the old brokers stop. After a rollback, clients need the old list again."
-    why: "Running clients have followed the leaders automatically. But a client that restarts first uses its bootstrap list, and kafka_old is about to stop. Give every client a list with brokers of kafka_new and restart it. Convoy lists the clients that have not restarted since this step began, and those that still send requests to kafka_old."
+    why: "Running clients have followed the leaders automatically. But a client that restarts first uses its bootstrap list, and kafka_old is about to stop. Give every client a list with brokers of kafka_new and restart it. Convoy lists the clients that have not restarted since this step began, and every client that it sees sending a request to kafka_old."
     expected: PT20S
     limit: PT168H
-  - id: 090-forget-clients
+  - id: 100-measure-after
     phase: cutover
-    title: Make brokers count requests as before
+    title: Compare offsets with those before the move
     apply:
-      step: name-clients
-      named: false
+      step: measure-offsets
+      datacenters: []
+      baseline: false
     undo:
-      why: A rollback does not need it.
-    why: This removes Convoy's temporary quota.
+      why: This step changes nothing.
+    why: "The evidence then shows each start offset that advanced and each end offset that went back, before the old brokers are deleted."
     expected: PT10S
     limit: PT15M
-  - id: 100-point-of-no-return
+  - id: 110-point-of-no-return
     phase: point of no return
     title: Give up the brokers of kafka_old
     apply:
@@ -356,10 +377,10 @@ steps:
       statement: From here on the brokers of kafka_old are stopped and their disks are deleted. A client that is switched off now must not come back with only their addresses.
     undo:
       why: This is the point of no return.
-    why: "They hold no data any more, but going back would mean creating them again."
+    why: "Their partitions have moved, but going back would mean creating the brokers again."
     expected: PT15M
     limit: PT168H
-  - id: 110-retire-kafka_old
+  - id: 120-retire-kafka_old
     phase: retirement
     title: Stop the brokers of kafka_old
     apply:
@@ -384,10 +405,10 @@ steps:
         PLAINTEXT: 9092
     undo:
       why: The point of no return has been passed.
-    why: "They have no partition and no client. Convoy checks this again right before each broker stops, and first moves partitions that were created in the meantime."
+    why: "Right before they stop, Convoy checks again for replicas and for clients, and first moves partitions that were created in the meantime."
     expected: PT3M
     limit: PT15M
-  - id: 120-leave-kafka_old
+  - id: 130-leave-kafka_old
     phase: retirement
     title: Check that the brokers of kafka_old have left
     apply:
@@ -409,7 +430,18 @@ steps:
     why: "A stopped broker that is still registered counts when topics are created, and shows up as down."
     expected: PT10S
     limit: PT15M
-  - id: 130-fork-zookeeper
+  - id: 140-forget-clients
+    phase: retirement
+    title: Make brokers count requests as before
+    apply:
+      step: name-clients
+      named: false
+    undo:
+      why: The point of no return has been passed.
+    why: This removes Convoy's temporary quota.
+    expected: PT10S
+    limit: PT15M
+  - id: 150-fork-zookeeper
     phase: separation
     title: Make the ZooKeeper servers of kafka_new a separate ensemble
     apply:
@@ -446,7 +478,7 @@ steps:
     why: "The observers restart as an ensemble without the old servers. The first one serves the brokers until the others are ready, so the brokers lose ZooKeeper only during its restart. The old ensemble is not touched: it stays for views."
     expected: PT1M
     limit: PT15M
-  - id: 140-clean-zookeeper
+  - id: 160-clean-zookeeper
     phase: separation
     title: Delete the data of other clusters from the new ensemble
     apply:

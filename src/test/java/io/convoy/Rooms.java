@@ -88,9 +88,11 @@ final class Rooms {
             kafka.partitions          model client acls placement reassignment throttle
             kafka.zookeeper           model client
             kafka.clients             model client
+            kafka.cutover             model client clients
+            kafka.measurements        model client clients
             kafka.twoclusters         model client
-            kafka.sharedcluster       model config managed client placement reassignment partitions zookeeper twoclusters
-            kafka.planning            model config managed client acls twoclusters sharedcluster
+            kafka.sharedcluster       model config managed client placement reassignment partitions zookeeper measurements twoclusters
+            kafka.planning            model config managed client acls clients measurements twoclusters sharedcluster
             kafka.brokers             model config client acls partitions sharedcluster
             kafka.guards              model config client acls twoclusters
             kafka.discovery           model managed client
@@ -197,8 +199,8 @@ final class Rooms {
             "hooks.delivery.HookPost",
             "kafka.brokers.BrokerMembership",
             "kafka.brokers.KafkaChangeProbe",
-            "kafka.clients.BrokerBeans",
             "kafka.clients.ClientNaming",
+            "kafka.cutover.ReturnedClientsGuard",
             "kafka.guards.HiddenTopicsGuard",
             "kafka.partitions.AssignmentDecisions",
             "kafka.partitions.Canaries",

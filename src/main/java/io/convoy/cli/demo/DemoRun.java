@@ -78,6 +78,13 @@ final class DemoRun {
         if (ASKING.contains(kind) && hasLooked && answered.add(step.path("id").asText() + back)) {
             answer(run, step, back);
         }
+        // Clients with the new list may also contact an old broker, and Convoy then leaves the decision to the
+        // operator.
+        if (kind.equals("leave-clients")
+                && RunView.awaitsConfirmation(step)
+                && answered.add(step.path("id").asText() + " confirmed")) {
+            confirm(run, step, "the demo has restarted all its clients with the new bootstrap servers");
+        }
     }
 
     private void answer(String run, JsonNode step, boolean back) {
@@ -94,9 +101,12 @@ final class DemoRun {
             // Convoy sees for itself that they have moved.
             return;
         }
+        confirm(run, step, "the demo says yes");
+    }
+
+    private void confirm(String run, JsonNode step, String comment) {
         convoy.post(
-                "/runs/" + run + "/steps/" + step.path("id").asText() + "/confirmation",
-                Map.of("comment", "the demo says yes"));
+                "/runs/" + run + "/steps/" + step.path("id").asText() + "/confirmation", Map.of("comment", comment));
     }
 
     private void moveClients(boolean back) {

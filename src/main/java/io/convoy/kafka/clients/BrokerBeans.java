@@ -15,10 +15,11 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -39,8 +40,14 @@ public final class BrokerBeans {
 
     private static final long PATIENCE_SECONDS = 5;
 
-    /** One for each client id that has asked for something within the last hour, while any client id has a quota. */
-    private static final String REQUESTS = "kafka.server:type=Request,client-id=*,*";
+    /**
+     * One for each client that has sent a request within the last hour, while any client id has a quota. The bean has no client id
+     * if the client sets none, or if its user has a request quota.
+     */
+    private static final String REQUESTS = "kafka.server:type=Request,*";
+
+    /** One for each client library, version, listener and network thread, from Kafka 2.4 on. */
+    private static final String CONNECTIONS = "kafka.server:type=socket-server-metrics,clientSoftwareName=*,*";
 
     /** Share of a thread's time over the last ten seconds. */
     private static final String RECENT = "request-time";
@@ -56,9 +63,14 @@ public final class BrokerBeans {
         T ask(MBeanServerConnection beans) throws IOException, JMException;
     }
 
-    /** The ids of clients that have asked the broker at an address for something a moment ago. */
-    Set<String> asking(String address, Jmx jmx) {
-        return ask("clients", address, jmx, BrokerBeans::asking);
+    /** Returns each client that has a request counter, and whether it sent a request in the last ten seconds. */
+    Map<String, Boolean> readRequestCounters(String address, Jmx jmx) {
+        return ask("clients", address, jmx, BrokerBeans::readRequestCounters);
+    }
+
+    /** Returns the libraries of the open connections, including those of other brokers and of Convoy. */
+    Set<ClientSoftware> readSoftware(String address, Jmx jmx) {
+        return ask("software", address, jmx, BrokerBeans::readSoftware);
     }
 
     /** How long this broker lets those wait who write to it. */
@@ -127,23 +139,44 @@ public final class BrokerBeans {
         return words;
     }
 
-    private static Set<String> asking(MBeanServerConnection beans) throws IOException, JMException {
-        Set<String> asking = new TreeSet<>();
+    private static Map<String, Boolean> readRequestCounters(MBeanServerConnection beans)
+            throws IOException, JMException {
+        Map<String, Boolean> counters = new TreeMap<>();
         for (ObjectName bean : beans.queryNames(new ObjectName(REQUESTS), null)) {
-            if (isRecent(beans, bean)) {
-                String id = bean.getKeyProperty("client-id");
-                asking.add(id.startsWith("\"") ? ObjectName.unquote(id) : id);
-            }
+            String client = findTag(bean, "client-id")
+                    .or(() -> findTag(bean, "user").map(ClientNames::ofUser))
+                    .orElse(ClientNames.ofClientId(""));
+            findNumber(beans, bean, RECENT).ifPresent(share -> counters.merge(client, share > 0, Boolean::logicalOr));
         }
-        return asking;
+        return counters;
     }
 
-    private static boolean isRecent(MBeanServerConnection beans, ObjectName bean) throws IOException, JMException {
+    private static Set<ClientSoftware> readSoftware(MBeanServerConnection beans) throws IOException, JMException {
+        Set<ClientSoftware> software = new HashSet<>();
+        for (ObjectName bean : beans.queryNames(new ObjectName(CONNECTIONS), null)) {
+            if (findNumber(beans, bean, "connections").orElse(0.0) > 0) {
+                software.add(new ClientSoftware(
+                        findTag(bean, "clientSoftwareName").orElseThrow(),
+                        findTag(bean, "clientSoftwareVersion").orElse(ClientSoftware.UNKNOWN)));
+            }
+        }
+        return software;
+    }
+
+    private static Optional<String> findTag(ObjectName bean, String key) {
+        return Optional.ofNullable(bean.getKeyProperty(key))
+                .map(value -> value.startsWith("\"") ? ObjectName.unquote(value) : value);
+    }
+
+    private static Optional<Double> findNumber(MBeanServerConnection beans, ObjectName bean, String attribute)
+            throws IOException, JMException {
         try {
-            return beans.getAttribute(bean, RECENT) instanceof Double share && share > 0;
+            return beans.getAttribute(bean, attribute) instanceof Number number
+                    ? Optional.of(number.doubleValue())
+                    : Optional.empty();
         } catch (AttributeNotFoundException | InstanceNotFoundException e) {
-            // It expires when a client has been away for an hour.
-            return false;
+            // The metric has expired since the query, or the bean holds other metrics.
+            return Optional.empty();
         }
     }
 

@@ -15,9 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Brokers that are to go, and what their JMX says of who asks them for something. */
+/** Reads from the JMX of the old brokers which clients send them requests. */
 final class RetiringBrokerUsage {
+
+    /** The client ids that brokers and controllers use for requests to each other, besides their bare node ids. */
+    private static final Pattern BROKER_CLIENT = Pattern.compile(
+            "(AddPartitionsManager|Persister|raft)-client-\\d+|broker-\\d+-(fetcher-\\d+|txn-marker-sender)");
 
     private final Cluster cluster;
     private final LiveClients live;
@@ -29,32 +36,35 @@ final class RetiringBrokerUsage {
         this.beans = beans;
     }
 
-    /**
-     * What they say.
-     *
-     * @param clients by their id, the brokers that they have asked a moment ago
-     * @param unknown why that may not be all
-     */
-    record Answer(Map<String, String> clients, List<String> unknown) {}
-
-    Answer asked(List<PlannedBroker> brokers) {
-        Answer answer = new Answer(new TreeMap<>(), new ArrayList<>());
+    RequestSample sample(List<PlannedBroker> brokers) {
         Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::jmx);
         if (jmx.isEmpty()) {
-            answer.unknown().add("the inventory names no access.jmx");
-            return answer;
+            return RequestSample.failed("the inventory names no access.jmx");
         }
         Map<Integer, String> alive = live.brokers();
-        // One that is down serves nobody.
+        Set<String> brokerIds = Stream.concat(
+                        alive.keySet().stream(), brokers.stream().map(PlannedBroker::id))
+                .map(Object::toString)
+                .collect(Collectors.toSet());
+        Map<String, Map<String, Boolean>> counters = new TreeMap<>();
+        List<String> failures = new ArrayList<>();
+        // A broker that is down serves no client.
         brokers.stream().filter(broker -> alive.containsKey(broker.id())).forEach(broker -> {
             try {
-                add(broker, asking(broker, alive, jmx.get()), answer);
+                Map<String, Boolean> clients = readCounters(broker, alive, jmx.get());
+                // Convoy has just sent a request. A broker that does not show it may not show others either.
+                if (!Boolean.TRUE.equals(clients.remove(KafkaConnections.CLIENT_ID))) {
+                    failures.add(broker.node() + " does not count requests per client id");
+                }
+                clients.keySet()
+                        .removeIf(client -> brokerIds.contains(client)
+                                || BROKER_CLIENT.matcher(client).matches());
+                counters.put(broker.node(), clients);
             } catch (UnreachableKafkaException e) {
-                answer.unknown().add(String.valueOf(e.getMessage()));
+                failures.add(String.valueOf(e.getMessage()));
             }
         });
-        answer.clients().keySet().removeIf(client -> isOneOfUs(client, alive.keySet()));
-        return answer;
+        return new RequestSample(counters, failures);
     }
 
     /** With the stores of the brokers' listeners where it has none of its own. */
@@ -66,25 +76,10 @@ final class RetiringBrokerUsage {
                         jmx.port(), jmx.credentials(), jmx.tls().map(tls -> tls.orStoresOf(listeners)), jmx.command()));
     }
 
-    private Set<String> asking(PlannedBroker broker, Map<Integer, String> alive, Jmx jmx) {
+    private Map<String, Boolean> readCounters(PlannedBroker broker, Map<Integer, String> alive, Jmx jmx) {
         live.ask(broker.id());
-        return beans.asking(address(broker).orElseGet(() -> alive.getOrDefault(broker.id(), broker.node())), jmx);
-    }
-
-    /** Convoy has just asked: a broker that does not tell that does not tell of others. */
-    private static void add(PlannedBroker broker, Set<String> asking, Answer answer) {
-        if (!asking.contains(KafkaConnections.CLIENT_ID)) {
-            answer.unknown().add(broker.node() + " does not count requests per client id");
-        }
-        asking.forEach(client -> answer.clients()
-                .merge(client.isEmpty() ? "(none)" : client, broker.node(), (one, other) -> one + ", " + other));
-    }
-
-    /** Convoy, and brokers that speak to each other. */
-    private static boolean isOneOfUs(String client, Set<Integer> brokers) {
-        return client.equals(KafkaConnections.CLIENT_ID)
-                || client.startsWith("AddPartitionsManager-client-")
-                || brokers.stream().anyMatch(id -> client.equals(id.toString()));
+        String address = address(broker).orElseGet(() -> alive.getOrDefault(broker.id(), broker.node()));
+        return new TreeMap<>(beans.readRequestCounters(address, jmx));
     }
 
     private Optional<String> address(PlannedBroker broker) {

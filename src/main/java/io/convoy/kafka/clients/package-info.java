@@ -1,4 +1,4 @@
-/** Finds out who still uses brokers that are to go. Nobody imports it: the container finds what is in it. */
+/** Reads the clients of a cluster from groups, partitions and JMX. Begin with {@link ClientSampler} or {@link ClientSurvey}. */
 @NullMarked
 package io.convoy.kafka.clients;
 

@@ -34,8 +34,9 @@ final class Arrival {
                     SOON);
         }
         Stream<String> left = step.source().stream()
-                .map(id -> "Broker " + id + " has " + Counted.of(view.replicasOn(new BrokerId(id)), "replica"));
-        Stream<String> arrived = Stream.of(view.partitions().size() + " partitions (" + view.data()
+                .map(id -> "Broker " + id + " has " + Counted.of(view.replicasOn(new BrokerId(id)), "replica")
+                        + " of the topics that Convoy can see");
+        Stream<String> arrived = Stream.of(view.partitions().size() + " visible partitions (" + view.data()
                 + " of one replica each) are on brokers " + step.destination() + ", all in sync");
         Stream<String> throttle =
                 step.throttleBytesPerSecond().stream().map(rate -> "Read back: " + lifting.describe());

@@ -1,5 +1,6 @@
 package io.convoy.kafka.planning;
 
+import io.convoy.kafka.measurements.MeasurementDrafts;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -68,6 +69,7 @@ public final class DrainOutPlan {
     }
 
     private List<StepDraft> steps() {
+        MeasurementDrafts measurements = MeasurementDrafts.ofTwoClusters(source, target);
         return List.of(
                 drafts.provision(),
                 drafts.found(),
@@ -81,6 +83,7 @@ public final class DrainOutPlan {
                                 "Topics are deleted if they are empty or read to their end. Records written there"
                                         + " meanwhile are gone from the log then."),
                 drafts.access(),
+                measurements.before("topics"),
                 consumersCome(),
                 consumersRead(),
                 drafts.topics(
@@ -92,6 +95,7 @@ public final class DrainOutPlan {
                 drafts.quiet(),
                 drafts.arriving(),
                 drain(),
+                measurements.after("drain"),
                 drafts.pointOfNoReturn(
                         "From here on the brokers of " + source + " are stopped and their data is deleted.",
                         "Every group has read everything, but reading it again needs " + source + "."),

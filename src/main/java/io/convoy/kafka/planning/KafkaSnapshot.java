@@ -9,7 +9,6 @@ import io.convoy.kafka.acls.LoginRights;
 import io.convoy.kafka.client.Quorum;
 import io.convoy.kafka.managed.ManagedService;
 import io.convoy.kafka.managed.ServiceTraces;
-import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.OtherGroup;
 import io.convoy.kafka.model.TopicShape;
@@ -22,7 +21,6 @@ import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
 import io.convoy.plan.model.ChangePlan;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * A Kafka cluster at one moment: which strategy suits it, and every plan for it, follow from this. Pure.
@@ -66,15 +64,6 @@ record KafkaSnapshot(
                 room(),
                 stateful(),
                 ManagedService.of(new ServiceTraces(cluster().labels(), view(), listeners))));
-    }
-
-    /** Consumer groups with members, one line each; Kafka does not list those who only write. */
-    Optional<List<String>> clients() {
-        return move.seen().map(seen -> seen.reading().groups().stream()
-                .filter(GroupState::isAtWork)
-                .map(group -> "consumer group " + group.name() + ", " + group.members() + " members, reads "
-                        + String.join(", ", new TreeSet<>(group.topicsNow())))
-                .toList());
     }
 
     /** The plan, with what becomes of groups that no step of it follows. */

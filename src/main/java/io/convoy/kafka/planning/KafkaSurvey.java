@@ -5,6 +5,7 @@ import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.clients.ClientSurvey;
 import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.ReadingView;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
@@ -38,6 +39,16 @@ record KafkaSurvey(Function<Cluster, ClusterEndpointAdmin> source) {
 
     KafkaSnapshot look(Cluster cluster) {
         return look(cluster, KafkaSurvey::whole);
+    }
+
+    /** Describes the cluster's clients, one line each; empty if it cannot be reached. */
+    Optional<List<String>> describeClients(Cluster cluster) {
+        try {
+            return Optional.of(ClientSurvey.describeClients(source.apply(cluster)));
+        } catch (UnreachableKafkaException e) {
+            LOG.infof("Convoy cannot list the clients of cluster %s: %s", cluster.name(), e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Asks no topic and no group, on which no fact of a plan depends. */

@@ -1,5 +1,6 @@
 package io.convoy.kafka.planning;
 
+import io.convoy.kafka.measurements.MeasurementDrafts;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.ReadingView;
 import io.convoy.kafka.twoclusters.MirrorSettings;
@@ -96,9 +97,12 @@ public final class MirrorMakerPlan {
                                 + " original one.")
                 .notUndone("They hold only copies and are deleted with their brokers."));
         steps.add(drafts.access());
+        MeasurementDrafts measurements = MeasurementDrafts.ofTwoClusters(source, target);
+        steps.add(measurements.before("topics"));
         steps.addAll(mirroring());
         steps.addAll(consumers());
         steps.addAll(producers());
+        steps.add(measurements.after("producers"));
         steps.addAll(retirement());
         return steps;
     }

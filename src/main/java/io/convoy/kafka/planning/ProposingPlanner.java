@@ -47,7 +47,7 @@ final class ProposingPlanner implements Planner {
 
     @Override
     public Optional<List<String>> clients(Cluster cluster) {
-        return survey.look(cluster).clients();
+        return survey.describeClients(cluster);
     }
 
     /** Where only new brokers are left, who plans for one cluster reaches it still. */

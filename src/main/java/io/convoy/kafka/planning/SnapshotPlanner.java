@@ -34,6 +34,6 @@ interface SnapshotPlanner extends Planner {
 
     @Override
     default Optional<List<String>> clients(Cluster cluster) {
-        return survey().look(cluster).clients();
+        return survey().describeClients(cluster);
     }
 }

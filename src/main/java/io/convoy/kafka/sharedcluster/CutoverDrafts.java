@@ -7,10 +7,10 @@ import io.convoy.plan.model.KafkaStep.LeaveClients;
 import io.convoy.plan.model.KafkaStep.NameClients;
 import io.convoy.plan.model.StepDraft;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** How it is seen to that no client names the brokers that are to go. Pure. */
+/** The steps that move the clients' bootstrap lists to the new brokers. Pure. */
 final class CutoverDrafts {
 
     /** Twice as long as clients know by default what they were told of a cluster ({@code metadata.max.age.ms}). */
@@ -22,16 +22,16 @@ final class CutoverDrafts {
     private CutoverDrafts() {}
 
     static List<StepDraft> of(SharedClusterMigration move) {
-        boolean isSeen = move.nodes().cluster().access().flatMap(Access::jmx).isPresent();
-        List<StepDraft> drafts = new ArrayList<>();
-        if (isSeen) {
-            drafts.add(name());
-        }
-        drafts.add(leave(move));
-        if (isSeen) {
-            drafts.add(forget());
-        }
-        return drafts;
+        return hasJmx(move) ? List.of(name(), leave(move)) : List.of(leave(move));
+    }
+
+    /** The quota stays until the old brokers have stopped, because the check before that needs their request counters. */
+    static Optional<StepDraft> afterRetirement(SharedClusterMigration move) {
+        return hasJmx(move) ? Optional.of(forget()) : Optional.empty();
+    }
+
+    static boolean hasJmx(SharedClusterMigration move) {
+        return move.nodes().cluster().access().flatMap(Access::jmx).isPresent();
     }
 
     private static StepDraft name() {
@@ -66,7 +66,7 @@ final class CutoverDrafts {
                         + " is about to stop. Give every client a list with brokers of "
                         + target
                         + " and restart it. Convoy lists the clients that have not restarted since this step"
-                        + " began, and those that still send requests to " + source + ".")
+                        + " began, and every client that it sees sending a request to " + source + ".")
                 .undoneBy(
                         new Gate("Does bootstrap.servers of every client name brokers of " + source + ", and none of "
                                 + target + "?"),
@@ -76,12 +76,12 @@ final class CutoverDrafts {
 
     private static StepDraft forget() {
         return StepDraft.of(
-                        "cutover",
+                        "retirement",
                         "forget-clients",
                         "Make brokers count requests as before",
                         new NameClients(false),
                         AT_ONCE)
                 .because("This removes Convoy's temporary quota.")
-                .notUndone("A rollback does not need it.");
+                .notUndone("The point of no return has been passed.");
     }
 }

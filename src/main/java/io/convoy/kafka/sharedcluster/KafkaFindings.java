@@ -1,7 +1,6 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.base.ByteSize;
-import io.convoy.inventory.model.Access;
 import io.convoy.kafka.managed.ServiceFindings;
 import io.convoy.kafka.managed.ServiceTraces;
 import io.convoy.kafka.model.KafkaView;
@@ -50,17 +49,28 @@ final class KafkaFindings {
         ofCanary(move, view).ifPresent(findings::add);
         findings.addAll(LeaderFindings.of(move));
         ProducerWaits.of(move).finding().ifPresent(findings::add);
+        findings.add(ofAcks());
         findings.add(ofClients(move));
         return findings;
     }
 
+    private static Finding ofAcks() {
+        return new Finding(
+                Finding.Severity.WARNING,
+                "acks",
+                "Every partition changes its leader, and producers with acks=1 or acks=0 can lose records at each change"
+                        + " without an error. acks=1 is the default of Java clients before 3.0. Brokers do not report a"
+                        + " producer's acks, and the loss does not show in offsets.",
+                "Have every producer that must not lose records use acks=all before partitions move.");
+    }
+
     private static Finding ofClients(SharedClusterMigration move) {
-        boolean isSeen = move.nodes().cluster().access().flatMap(Access::jmx).isPresent();
+        boolean isSeen = CutoverDrafts.hasJmx(move);
         return new Finding(
                 Finding.Severity.NOTE,
                 "clients",
                 "A running client keeps working with an old bootstrap list after the old brokers have stopped, but"
-                        + " fails at its next restart. Convoy finds group members and producers that were not restarted"
+                        + " fails at its next restart. Convoy finds group members and idempotent producers that were not restarted"
                         + (isSeen ? ", and clients that send requests to old brokers," : ",")
                         + " but not clients that are switched off during the move.",
                 isSeen

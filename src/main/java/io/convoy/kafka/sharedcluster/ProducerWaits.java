@@ -46,8 +46,7 @@ record ProducerWaits(int backoffMillis, int fetchWaitMillis) {
                                 + fetchWaitMillis
                                 + ". While leaders are elected, producers with acks=all wait for them: one to two and"
                                 + " a half seconds at most were measured with Kafka's defaults (1000, 500), more than"
-                                + " a second even with one partition at a time. This loses, duplicates or reorders no"
-                                + " record.",
+                                + " a second even with one partition at a time.",
                         "If you can restart them before the move, do so one by one with " + BACKOFF + "="
                                 + BrokerSettings.BACKOFF_MILLIS + " and " + FETCH_WAIT + "="
                                 + BrokerSettings.FETCH_WAIT_MILLIS

@@ -4,6 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.Retirements;
+import io.convoy.kafka.measurements.MeasurementDrafts;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.reassignment.CopyTime;
 import io.convoy.kafka.reassignment.Crossing;
@@ -78,13 +79,17 @@ public final class SharedClusterPlan {
         List<StepDraft> drafts = new ArrayList<>(List.of(check(move)));
         move.zookeeper().ifPresent(servers -> drafts.addAll(ZooKeeperDrafts.observers(move, servers)));
         Optional<ControllerDrafts> controllers = ControllerDrafts.of(move);
+        MeasurementDrafts measurements = MeasurementDrafts.ofSharedCluster();
         controllers.map(ControllerDrafts::first).ifPresent(drafts::addAll);
         controllers.map(ControllerDrafts::provision).ifPresent(drafts::addAll);
-        drafts.addAll(List.of(provision(move), join(move), partitions(move, copying)));
+        drafts.addAll(
+                List.of(provision(move), join(move), measurements.before("partitions"), partitions(move, copying)));
         controllers.map(ControllerDrafts::share).ifPresent(drafts::add);
         drafts.addAll(CutoverDrafts.of(move));
+        drafts.add(measurements.after("cutover"));
         drafts.add(pointOfNoReturn(move));
         drafts.addAll(List.of(retire(move), leave(move)));
+        CutoverDrafts.afterRetirement(move).ifPresent(drafts::add);
         controllers.map(ControllerDrafts::afterBrokersHaveGone).ifPresent(drafts::addAll);
         move.zookeeper().ifPresent(servers -> drafts.addAll(ZooKeeperDrafts.separation(move, servers)));
         return drafts;
@@ -196,7 +201,7 @@ public final class SharedClusterPlan {
                                 + " are stopped and their disks are deleted. A client that is switched off now must"
                                 + " not come back with only their addresses."),
                         PEOPLE)
-                .because("They hold no data any more, but going back would mean creating them again.")
+                .because("Their partitions have moved, but going back would mean creating the brokers again.")
                 .notUndone("This is the point of no return.")
                 .within(PEOPLE_AT_MOST);
     }
@@ -210,8 +215,8 @@ public final class SharedClusterPlan {
                         Retirements.ofOldBrokers(
                                 move.nodes(), move.numberedSources(), move.inherited(), move.observed()),
                         PER_NODE.multipliedBy(move.sources().size()))
-                .because("They have no partition and no client. Convoy checks this again right before each broker"
-                        + " stops, and first moves partitions that were created in the meantime."
+                .because("Right before they stop, Convoy checks again for replicas and for clients, and first moves"
+                        + " partitions that were created in the meantime."
                         + (move.quorum().isEmpty()
                                 ? ""
                                 : " Those that vote stop one at a time, the active one last, and lose their votes"

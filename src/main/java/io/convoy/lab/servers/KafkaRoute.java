@@ -21,9 +21,14 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public record KafkaRoute(String bootstrapServers) {
 
+    /** The lab's provisioner asks brokers on Convoy's behalf, and must not count as a client that still uses them. */
+    private static final String TOOL_CLIENT_ID = "convoy";
+
     public Admin admin(Duration limit) {
         int millis = Math.toIntExact(limit.toMillis());
         return Admin.create(with(Map.of(
+                CommonClientConfigs.CLIENT_ID_CONFIG,
+                TOOL_CLIENT_ID,
                 CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG,
                 millis,
                 CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG,

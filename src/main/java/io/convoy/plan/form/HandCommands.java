@@ -29,6 +29,7 @@ import io.convoy.plan.model.CassandraStep.VerifySettings;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
+import io.convoy.plan.model.KafkaStep.MeasureOffsets;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.plan.model.KafkaStep.NameClients;
@@ -147,6 +148,10 @@ final class HandCommands {
                 NameClients.class,
                 s -> "kafka-configs.sh" + KAFKA + "--alter --entity-type clients --entity-name convoy --"
                         + (s.named() ? "add-config request_percentage=1000000" : "delete-config request_percentage"));
+        say(
+                MeasureOffsets.class,
+                s -> "kafka-get-offsets.sh" + KAFKA + "--time earliest, then --time latest; kafka-consumer-groups.sh"
+                        + KAFKA + "--describe --all-groups");
         say(UpgradeQuorum.class, s -> "kafka-features.sh" + KAFKA + "upgrade --feature kraft.version=1");
         say(MoveControllers.class, s -> "kafka-metadata-quorum.sh" + KAFKA + "add-controller | remove-controller");
         TwoClusterCommands.add();

@@ -38,6 +38,7 @@ import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
+import io.convoy.plan.model.KafkaStep.MeasureOffsets;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.plan.model.KafkaStep.NameClients;
@@ -260,9 +261,15 @@ final class StepGlossary {
                                 : "each replica is copied on its own.")
                         + s.throttleBytesPerSecond().map(StepGlossary::throttle).orElse(""),
                 "Producers with acks=all wait at each leader change: up to about half a second if the brokers'"
-                        + " replica.fetch.backoff.ms is 50, one to three seconds with Kafka's default of 1000. This"
-                        + " loses, duplicates or reorders no record.",
-                "Reassignments started by others meanwhile: the move pauses until they have ended.");
+                        + " replica.fetch.backoff.ms is 50, one to three seconds with Kafka's default of 1000.",
+                "Records of producers with acks=1 or acks=0: a leader change can lose them without an error. Duplicates"
+                        + " from retries of producers without idempotence. Reassignments started by others meanwhile: the move"
+                        + " pauses until they have ended.");
+        say(
+                MeasureOffsets.class,
+                s -> "The offset ranges and in-sync replicas of the topics and the committed offsets of the groups"
+                        + (s.datacenters().isEmpty() ? "" : " in " + codes(s.datacenters()))
+                        + (s.baseline() ? " are recorded." : " are recorded next to those from before the move."));
         say(
                 NameClients.class,
                 s -> s.named()
@@ -271,13 +278,13 @@ final class StepGlossary {
                         : "Convoy's client quota is removed; brokers no longer count requests per client id.");
         say(
                 LeaveClients.class,
-                s -> "For " + DurationWords.of(s.quiet()) + " no client has sent a request to the brokers "
-                        + brokers(s.brokers()) + " of " + code(s.datacenter())
-                        + ", and every client seen at the start of this step has restarted or stopped. Or a person"
-                        + " confirmed that the remaining clients may stay.",
+                s -> "No client was seen at the brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
+                        + ", and for " + DurationWords.of(s.quiet())
+                        + " no group member or producer id from the start of this step"
+                        + " was active. Or an operator has waived or confirmed the remaining clients.",
                 "Each client's owner restarts it once with bootstrap servers that stay. Convoy restarts no client.",
                 "A client that is switched off during this step and comes back with the old addresses. A producer"
-                        + " without idempotence, or with transactions, that was never restarted and sends the old"
+                        + " without idempotence or with transactions, or a consumer without a group, that was never restarted and sends the old"
                         + " brokers no request.");
         say(
                 UpgradeQuorum.class,

@@ -68,14 +68,26 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
+     * The offsets of topics and groups, and the in-sync replicas, are recorded in the evidence.
+     *
+     * @param datacenters the clusters to read in a move between two; empty for a shared cluster
+     * @param baseline true before the move; false for a later reading, which is compared with the baseline
+     */
+    record MeasureOffsets(List<String> datacenters, boolean baseline) implements KafkaStep {
+        public MeasureOffsets {
+            datacenters = List.copyOf(datacenters);
+        }
+    }
+
+    /**
      * The brokers of the cluster tell requests by client id, for which a quota stands that binds nobody but Convoy, and that it
      * never reaches; or they do so for Convoy's sake no longer.
      */
     record NameClients(boolean named) implements KafkaStep {}
 
     /**
-     * No client uses these brokers, or is at work as it was when this began, with the bootstrap list that it had then: neither
-     * was seen for as long as {@code quiet}; or a person has confirmed that whoever is left may stay.
+     * No client was seen at these brokers, and for {@code quiet} none was seen that has been running since the step began. Or an
+     * operator has waived or confirmed the remaining clients.
      */
     record LeaveClients(String datacenter, List<PlannedBroker> brokers, Duration quiet) implements KafkaStep {
         public LeaveClients {

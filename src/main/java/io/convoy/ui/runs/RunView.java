@@ -75,6 +75,7 @@ record RunView(
     private static Optional<Question> question(Run run, StepReport at) {
         if (at.findRequest(run.state())
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
+                .filter(request -> !at.planned().apply().asksPerson())
                 .isPresent()) {
             return Optional.of(new Question(
                     at.planned().id().value(),

@@ -349,7 +349,14 @@ public final class KafkaRig implements AutoCloseable {
 
     /** What a step that waits tells those who look. */
     public static Predicate<Outcome> says(String words) {
-        return outcome -> outcome instanceof Outcome.Waiting waiting
-                && waiting.progress().detail().contains(words);
+        return outcome -> (outcome instanceof Outcome.Waiting waiting
+                        && waiting.progress().detail().contains(words))
+                || (outcome instanceof Outcome.NeedsOperator needs
+                        && needs.progress().detail().contains(words));
+    }
+
+    /** The driver of this rig's run, with its notes. */
+    public StepDriver driver() {
+        return driver;
     }
 }

@@ -36,7 +36,7 @@ class BrokerBeansTest {
     @ValueSource(booleans = {true, false})
     void aBrokerIsAskedByTlsWhetherItsRegistryIsEncryptedOrNot(boolean withRegistry) throws IOException, JMException {
         try (JmxServer server = server(withRegistry)) {
-            assertThat(beans.asking(JmxServer.HOST, jmx(server, Optional.of(STORES.tls("trust")))))
+            assertThat(beans.readRequestCounters(JmxServer.HOST, jmx(server, Optional.of(STORES.tls("trust")))))
                     .isEmpty();
         }
     }
@@ -44,7 +44,8 @@ class BrokerBeansTest {
     @Test
     void nothingIsSaidToOneWhoseCertificateIsNotBelieved() throws IOException, JMException {
         try (JmxServer server = server(false)) {
-            assertThatThrownBy(() -> beans.asking(JmxServer.HOST, jmx(server, Optional.of(STORES.tls("distrust")))))
+            assertThatThrownBy(() ->
+                            beans.readRequestCounters(JmxServer.HOST, jmx(server, Optional.of(STORES.tls("distrust")))))
                     .isInstanceOf(UnreachableKafkaException.class)
                     .hasMessageContaining("JMX of 127.0.0.1:" + server.port() + " cannot be read");
         }

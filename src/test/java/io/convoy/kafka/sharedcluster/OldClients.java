@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,6 +21,7 @@ public final class OldClients implements AutoCloseable {
     private final String bootstrapServers;
     private final Thread reader;
     private final CountDownLatch atWork = new CountDownLatch(1);
+    private final AtomicBoolean mustRejoin = new AtomicBoolean();
     private volatile boolean isReading = true;
 
     private OldClients(String bootstrapServers, String topic) {
@@ -42,6 +44,10 @@ public final class OldClients implements AutoCloseable {
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic));
             while (isReading) {
+                if (mustRejoin.getAndSet(false)) {
+                    consumer.unsubscribe();
+                    consumer.subscribe(List.of(topic));
+                }
                 consumer.poll(Duration.ofMillis(100));
                 if (!consumer.assignment().isEmpty()) {
                     atWork.countDown();
@@ -60,6 +66,11 @@ public final class OldClients implements AutoCloseable {
         }
     }
 
+    /** Leaves the group and joins it again without a restart, as after {@code max.poll.interval.ms}. */
+    void rejoin() {
+        mustRejoin.set(true);
+    }
+
     void stopReading() {
         isReading = false;
         try {
@@ -71,7 +82,10 @@ public final class OldClients implements AutoCloseable {
 
     /** A producer that starts, writes one record and ends. */
     public static void write(String bootstrapServers, String topic) {
-        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers, "client.id", "unconfigured");
+        write(topic, Map.of("bootstrap.servers", bootstrapServers, "client.id", "unconfigured"));
+    }
+
+    static void write(String topic, Map<String, Object> settings) {
         try (Producer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(topic, new byte[8])).get();

@@ -16,11 +16,6 @@ import io.convoy.kafka.brokers.KafkaChangeProbe;
 import io.convoy.kafka.brokers.LeaveBrokersHandler;
 import io.convoy.kafka.brokers.MoveControllersHandler;
 import io.convoy.kafka.client.KafkaRig;
-import io.convoy.kafka.clients.BrokerBeans;
-import io.convoy.kafka.clients.ClientNaming;
-import io.convoy.kafka.clients.LeaveClientsHandler;
-import io.convoy.kafka.clients.NameClientsHandler;
-import io.convoy.kafka.clients.ProducerWaits;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
@@ -38,14 +33,11 @@ import io.convoy.lab.kafkaclients.WitnessedRecords;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.TestKafka;
 import io.convoy.lab.nodes.TestLab;
-import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
 import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
-import io.convoy.plan.model.KafkaStep.LeaveClients;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
-import io.convoy.plan.model.KafkaStep.NameClients;
 import io.convoy.provision.Provisioners;
 import io.convoy.provision.Retirement;
 import java.time.Duration;
@@ -74,6 +66,7 @@ class SharedClusterMoveIT {
     private static KafkaWitness witness;
     private static TransactionWitness transactions;
     private static LabSteps steps;
+    private static ClientScenarios clients;
     private static Map<PartitionId, List<BrokerId>> before;
 
     @BeforeAll
@@ -88,6 +81,7 @@ class SharedClusterMoveIT {
         transactions = TransactionWitness.start(SOURCE.bootstrapServers(), Duration.ofMillis(50));
         rig = new KafkaRig(SOURCE, DESTINATION).withCanary("load-1");
         steps = new LabSteps(SharedClusterPlan.of("lab", rig.move()), rig.cluster());
+        clients = new ClientScenarios(rig, steps);
         before = rig.replicas();
     }
 
@@ -95,6 +89,7 @@ class SharedClusterMoveIT {
     static void endEverything() {
         witness.close();
         transactions.close();
+        clients.close();
         rig.close();
         TestKafka.discard();
     }
@@ -114,6 +109,7 @@ class SharedClusterMoveIT {
         steps.provide("provision-dc_new");
 
         rig.complete(new JoinBrokersHandler(rig.links()), steps.apply("join-dc_new", JoinBrokers.class));
+        new OffsetScenarios(rig, steps).measureBefore();
 
         assertThat(rig.look().brokers()).hasSize(6).allSatisfy(broker -> assertThat(broker.rack())
                 .isPresent());
@@ -224,56 +220,37 @@ class SharedClusterMoveIT {
 
     @Test
     @Order(8)
-    void clientsThatKeepTheOldBootstrapListAreFoundByNameAndTheRunGoesOnWhenTheyHaveGone() {
-        witness.phase("cutover");
-        rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
-        LeaveClients step = steps.apply("cutover", LeaveClients.class);
-        BrokerBeans beans = new BrokerBeans();
-        LeaveClientsHandler proof = new LeaveClientsHandler(rig.links(), beans);
-
-        try (OldClients clients = OldClients.reading(SOURCE.bootstrapServers(), KafkaWitness.TOPIC)) {
-            // One that runs since before, and is at work with the new brokers only.
-            rig.until(
-                    proof,
-                    step,
-                    says("consumer forgotten of group reports at 127.0.0.1, running since before this" + " step"));
-            witness.cutOver(DESTINATION.bootstrapServers());
-            transactions.cutOver(DESTINATION.bootstrapServers());
-            rig.goOn(proof, step, says("forgotten").and(says("group witness").negate()));
-            clients.stopReading();
-            // One that was started anew, with the old list still.
-            OldClients.write(SOURCE.bootstrapServers(), "load-1");
-            rig.goOn(
-                    proof,
-                    step,
-                    says("client id unconfigured still sends requests to dc-old-")
-                            .and(says("forgotten of").negate()));
-        }
-        Outcome end = rig.goOn(proof, step, Outcome.Done.class::isInstance);
-        assertThat(ProducerWaits.of(rig.cluster(), rig.links(), beans))
-                .as("what the witness' producers feel")
-                .hasValueSatisfying(felt -> assertThat(felt.p99()).isPositive());
-        rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
-        beans.close();
-
-        assertThat(end.toString()).contains("No client has sent a request to the 3 brokers of dc_old");
-        // Another broker than the one that was asked first may not have heard of it yet.
-        await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(rig.links().to(rig.cluster()).through(ClientNaming::new))
-                        .hasToString("request_percentage=none for convoy"));
+    void aPlanListsTheClientsAndTheTopicsThatMayGetAcks1() throws Exception {
+        clients.assertPlanListsClientsAndTheirRisks();
     }
 
     @Test
     @Order(9)
-    void theOldBrokersLeaveAndNothingOfThemIsLeft() {
+    void clientsThatKeepTheOldBootstrapListAreRememberedUntilTheyAreWaived() {
+        witness.phase("cutover");
+        clients.assertCutoverRemembersClientsWithTheOldList(() -> {
+            witness.cutOver(DESTINATION.bootstrapServers());
+            transactions.cutOver(DESTINATION.bootstrapServers());
+        });
+    }
+
+    @Test
+    @Order(10)
+    void theEvidenceHasOffsetsBeforeAndAfterAndStatesAStartOffsetThatJumped() throws Exception {
+        new OffsetScenarios(rig, steps).assertEvidenceShowsOffsetsAndDeletedRecords();
+    }
+
+    @Test
+    @Order(11)
+    void theOldBrokersLeaveWhenLateClientsAreWaivedAndNothingOfThemIsLeft() throws Exception {
         witness.phase("retirement");
         BrokerMembership membership =
                 new BrokerMembership(rig.links(), rig.mover(), new Provisioners(TestLab::provisioner));
-        rig.complete(
-                Retirement.of(TestLab.provisioner(), membership, run -> changes("retire-dc_old")),
-                steps.apply("retire-dc_old", RetireNodes.class));
+        clients.assertBrokersStopOnlyAfterLateClientsAreWaived(
+                Retirement.of(TestLab.provisioner(), membership, run -> changes("retire-dc_old")));
 
         rig.complete(new LeaveBrokersHandler(rig.links()), steps.apply("leave-dc_old", LeaveBrokers.class));
+        clients.assertQuotaIsRemoved();
 
         KafkaView view = rig.look();
         assertThat(rig.quorum().voterIds()).containsExactly(4, 5, 6);
@@ -284,13 +261,13 @@ class SharedClusterMoveIT {
     }
 
     @Test
-    @Order(10)
+    @Order(12)
     void noRecordWasLostDoubledOrPutOutOfOrder() {
         WitnessedRecords.areFlawless(witness);
     }
 
     @Test
-    @Order(11)
+    @Order(13)
     void whatWasCommittedCanBeReadOnceAndInOrderAndNothingThatWasWithdrawn() {
         TransactionReport report = transactions.report();
 

@@ -72,7 +72,15 @@ class SharedClusterPlanTest {
         assertThat(planned().steps().stream().takeWhile(step -> !(step.apply() instanceof PointOfNoReturn)))
                 .filteredOn(step -> step.undo().step().isEmpty())
                 .extracting(step -> step.apply().tag())
-                .containsExactly("check-partitions", "join-brokers", "name-clients");
+                .containsExactly("check-partitions", "join-brokers", "measure-offsets");
+    }
+
+    @Test
+    void everyPlanWarnsThatProducersWithAcks1CanLoseRecords() {
+        assertThat(planned().findings())
+                .filteredOn(finding -> finding.subject().equals("acks"))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.severity()).isEqualTo(Finding.Severity.WARNING));
     }
 
     @Test

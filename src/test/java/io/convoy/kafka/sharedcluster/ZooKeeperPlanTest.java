@@ -81,13 +81,15 @@ class ZooKeeperPlanTest {
                         "join-observers",
                         "provision-nodes",
                         "join-brokers",
+                        "measure-offsets",
                         "move-partitions",
                         "name-clients",
                         "leave-clients",
-                        "name-clients",
+                        "measure-offsets",
                         "point-of-no-return",
                         "retire-nodes",
                         "leave-brokers",
+                        "name-clients",
                         "fork-metadata",
                         "clean-metadata");
     }
@@ -97,7 +99,7 @@ class ZooKeeperPlanTest {
         assertThat(planned().steps().stream().takeWhile(step -> !(step.apply() instanceof PointOfNoReturn)))
                 .filteredOn(step -> step.undo().step().isEmpty())
                 .extracting(step -> step.apply().tag())
-                .containsExactly("check-partitions", "join-observers", "join-brokers", "name-clients");
+                .containsExactly("check-partitions", "join-observers", "join-brokers", "measure-offsets");
     }
 
     @Test
@@ -183,7 +185,13 @@ class ZooKeeperPlanTest {
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
         assertThat(plan.steps())
                 .extracting(step -> step.apply().tag())
-                .endsWith("retire-nodes", "leave-brokers", "promote-metadata", "retire-nodes", "leave-servers");
+                .endsWith(
+                        "retire-nodes",
+                        "leave-brokers",
+                        "name-clients",
+                        "promote-metadata",
+                        "retire-nodes",
+                        "leave-servers");
         assertThat(step(plan, "promote-metadata").why()).contains("Only this cluster uses the ensemble");
         assertThat(step(plan, "promote-metadata").undo().step()).isEmpty();
         assertThat(plan.findings())

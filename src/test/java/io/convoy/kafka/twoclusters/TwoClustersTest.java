@@ -130,7 +130,13 @@ public class TwoClustersTest {
                 .filteredOn(step -> step.undo().step().isEmpty())
                 .extracting(step -> step.apply().tag())
                 .containsExactly(
-                        "found-cluster", "copy-access", "make-topics", "await-quiet", "await-writes", "drain-topics");
+                        "found-cluster",
+                        "copy-access",
+                        "make-topics",
+                        "await-quiet",
+                        "await-writes",
+                        "drain-topics",
+                        "measure-offsets");
     }
 
     @Test

@@ -15,8 +15,8 @@ import io.convoy.kafka.brokers.JoinBrokersHandler;
 import io.convoy.kafka.brokers.LeaveBrokersHandler;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.clients.BrokerBeans;
-import io.convoy.kafka.clients.LeaveClientsHandler;
 import io.convoy.kafka.clients.NameClientsHandler;
+import io.convoy.kafka.cutover.LeaveClientsHandler;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.ServerState;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
@@ -244,11 +244,11 @@ class ZooKeeperMoveIT {
         BrokerBeans beans = new BrokerBeans();
         LeaveClientsHandler proof = new LeaveClientsHandler(rig.links(), beans);
 
-        rig.until(proof, step, says("of group witness at 127.0.0.1, running since before this step"));
+        rig.until(proof, step, says("of group witness at 127.0.0.1, running since before the cutover"));
         OldClients.write(SOURCE.bootstrapServers(), "load-1");
-        rig.goOn(proof, step, says("client id unconfigured still sends requests to dc-old-"));
+        rig.goOn(proof, step, says("client unconfigured still sends requests to dc-old-"));
         witness.cutOver(DESTINATION.bootstrapServers());
-        rig.goOn(proof, step, says("running since before this step").negate());
+        rig.goOn(proof, step, says("running since before").negate());
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
         beans.close();
     }

@@ -1,0 +1,59 @@
+package io.convoy.kafka.clients;
+
+import io.convoy.inventory.model.Counted;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The clients that a cluster shows without any change to it.
+ *
+ * @param topicsByGroup what the members of each group are assigned
+ * @param failures what could not be read
+ */
+record ClientInventory(
+        List<GroupMember> members,
+        Map<String, Set<String>> topicsByGroup,
+        Set<String> transactionalIds,
+        Set<ClientSoftware> software,
+        List<String> failures) {
+
+    /** Describes each client in one line, with its hosts. */
+    List<String> describe() {
+        Map<String, List<GroupMember>> byGroup =
+                members.stream().collect(Collectors.groupingBy(GroupMember::group, TreeMap::new, Collectors.toList()));
+        List<String> lines = new ArrayList<>();
+        byGroup.forEach((group, ofGroup) -> lines.add("consumer group " + group + ", "
+                + Counted.of(ofGroup.size(), "member") + ", reads " + String.join(", ", listTopics(List.of(group)))
+                + ": "
+                + ofGroup.stream()
+                        .map(member -> member.name() + " at " + member.host())
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(", "))));
+        new TreeSet<>(transactionalIds).forEach(id -> lines.add("transactional producer " + id));
+
+        return lines;
+    }
+
+    List<String> listTopics(Collection<String> groups) {
+        return groups.stream()
+                .flatMap(group -> topicsByGroup.getOrDefault(group, Set.of()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    static String describe(Collection<ClientSoftware> libraries) {
+        return libraries.stream()
+                .map(ClientSoftware::describe)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,11 @@
+package io.convoy.kafka.clients;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The clients of a cluster at one poll.
+ *
+ * @param producers empty if this poll did not ask for them, because that reads every partition
+ */
+public record ClientSample(List<GroupMember> members, Optional<ProducerSample> producers, RequestSample requests) {}

@@ -1,0 +1,106 @@
+package io.convoy.kafka.clients;
+
+import io.convoy.inventory.model.Access.Jmx;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.client.LiveGroups;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.model.MovingNodes;
+import io.convoy.plan.model.Finding;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the clients of a cluster before its move, for its plan and for the console. It changes nothing. */
+@Singleton
+public final class ClientSurvey {
+
+    private final KafkaConnections connections;
+    private final BrokerBeans beans;
+    private final Clock clock;
+
+    public ClientSurvey(KafkaConnections connections, BrokerBeans beans, Clock clock) {
+        this.connections = connections;
+        this.beans = beans;
+        this.clock = clock;
+    }
+
+    /** Describes each consumer group, with the client ids and hosts of its members, and each transactional producer. */
+    public static List<String> describeClients(ClusterEndpointAdmin source) {
+        return read(source, Set.of(), List.of()).describe();
+    }
+
+    /**
+     * Lists the clients and their risks for a plan.
+     *
+     * @param movesLeaders whether the plan moves the leaders of the partitions, as a shared cluster does
+     */
+    public List<Finding> listFindings(Cluster cluster, boolean movesLeaders) {
+        try {
+            ClusterEndpointAdmin source =
+                    connections.side(cluster, MovingNodes.of(cluster).source().name());
+            List<String> failures = new ArrayList<>();
+            Set<ClientSoftware> software = readSoftware(cluster, source, failures);
+            ClientFindings findings = new ClientFindings(read(source, software, failures), movesLeaders);
+            return movesLeaders
+                    ? findings.listWith(source.through(ProducerReader::new)
+                            .findNonIdempotentWrites(clock.instant())
+                            .withoutCanaryOf(cluster))
+                    : findings.list();
+        } catch (UnreachableKafkaException e) {
+            return List.of(ClientFindings.ofFailure(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static ClientInventory read(
+            ClusterEndpointAdmin source, Set<ClientSoftware> software, List<String> failures) {
+        Collection<ConsumerGroupDescription> groups =
+                source.through(LiveGroups::described).values();
+        return new ClientInventory(
+                LiveClients.listMembers(groups),
+                groups.stream().collect(Collectors.toMap(ConsumerGroupDescription::groupId, ClientSurvey::listTopics)),
+                Set.copyOf(source.through(ProducerReader::new)
+                        .listTransactionalIds()
+                        .values()),
+                software,
+                failures);
+    }
+
+    private static Set<String> listTopics(ConsumerGroupDescription group) {
+        return group.members().stream()
+                .flatMap(member -> member.assignment().topicPartitions().stream())
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+    }
+
+    /** Stops at the first broker that does not answer: where a firewall blocks JMX, each broker would cost a timeout. */
+    private Set<ClientSoftware> readSoftware(Cluster cluster, ClusterEndpointAdmin source, List<String> failures) {
+        Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::jmx);
+        Set<ClientSoftware> software = new HashSet<>();
+        if (jmx.isEmpty()) {
+            failures.add("client libraries, because the inventory names no access.jmx");
+            return software;
+        }
+        Set<String> running =
+                Set.copyOf(source.through(LiveClients::new).brokers().values());
+        List<String> addresses = MovingNodes.of(cluster).sources().stream()
+                .flatMap(node -> node.address().stream())
+                .filter(running::contains)
+                .toList();
+        try {
+            addresses.forEach(address -> software.addAll(beans.readSoftware(address, jmx.get())));
+        } catch (UnreachableKafkaException e) {
+            failures.add("some or all client libraries, because " + e.getMessage());
+        }
+        return software;
+    }
+}

@@ -1,0 +1,28 @@
+package io.convoy.kafka.clients;
+
+import io.convoy.inventory.model.Cluster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The topics that producers without idempotence write to. Only such producers can use {@code acks=1} or {@code acks=0}.
+ *
+ * @param topics ordered by name
+ * @param failure why some or all topics were not examined
+ */
+public record NonIdempotentWrites(List<String> topics, Optional<String> failure) {
+
+    public NonIdempotentWrites {
+        topics = List.copyOf(topics);
+    }
+
+    /** Leaves out Convoy's canary, which writes with {@code acks=all} and without idempotence. */
+    public NonIdempotentWrites withoutCanaryOf(Cluster cluster) {
+        Optional<String> canary = cluster.target().flatMap(target -> target.canaryTopic());
+        return new NonIdempotentWrites(
+                topics.stream()
+                        .filter(topic -> !canary.equals(Optional.of(topic)))
+                        .toList(),
+                failure);
+    }
+}

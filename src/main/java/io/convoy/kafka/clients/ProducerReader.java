@@ -1,0 +1,156 @@
+package io.convoy.kafka.clients;
+
+import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.model.Batches;
+import io.convoy.kafka.model.Objection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** Reads what partitions remember of their producers. Brokers tell it from 2.8 on, to a user who may read the topic. */
+public final class ProducerReader {
+
+    /** Begins the description of a producer of which Kafka knows only the producer id. */
+    public static final String UNNAMED = "producer id ";
+
+    private static final int PARTITIONS_PER_REQUEST = 5_000;
+    private static final Duration RECENT = Duration.ofHours(1);
+
+    private final Admin admin;
+    private final KafkaLook.Answers answers;
+
+    public ProducerReader(Admin admin, KafkaLook.Answers answers) {
+        this.admin = admin;
+        this.answers = answers;
+    }
+
+    ProducerSample sample() {
+        Map<Long, Map<TopicPartition, ProducerState>> states = new TreeMap<>();
+        try {
+            for (List<TopicPartition> batch : listPartitionBatches()) {
+                describeProducers(batch)
+                        .forEach((partition, producers) -> producers.forEach(
+                                state -> states.computeIfAbsent(state.producerId(), id -> new HashMap<>())
+                                        .put(partition, state)));
+            }
+        } catch (UnreachableKafkaException e) {
+            return new ProducerSample(
+                    List.of(), Optional.of(findLastingReason(e).orElseThrow(() -> e)));
+        }
+        Map<Long, String> transactionalIds = listTransactionalIds();
+        List<ProducerTrace> traces = states.entrySet().stream()
+                .map(producer -> toTrace(
+                        producer.getKey(),
+                        producer.getValue(),
+                        Optional.ofNullable(transactionalIds.get(producer.getKey()))))
+                .toList();
+        return new ProducerSample(traces, Optional.empty());
+    }
+
+    /**
+     * Finds partitions with records of the last hour that no idempotent producer has written to in that time. Idempotence requires
+     * {@code acks=all}, and brokers record nothing else about the acks of a producer.
+     */
+    public NonIdempotentWrites findNonIdempotentWrites(Instant now) {
+        long since = now.minus(RECENT).toEpochMilli();
+        Set<String> topics = new TreeSet<>();
+        try {
+            for (List<TopicPartition> batch : listPartitionBatches()) {
+                describeProducers(listWrittenSince(batch, since)).forEach((partition, producers) -> {
+                    if (producers.stream().noneMatch(state -> state.lastTimestamp() >= since)) {
+                        topics.add(partition.topic());
+                    }
+                });
+            }
+        } catch (UnreachableKafkaException e) {
+            return new NonIdempotentWrites(
+                    List.copyOf(topics), findLastingReason(e).or(e::why));
+        }
+        return new NonIdempotentWrites(List.copyOf(topics), Optional.empty());
+    }
+
+    private List<TopicPartition> listWrittenSince(List<TopicPartition> partitions, long since) {
+        Map<TopicPartition, OffsetSpec> request = partitions.stream()
+                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.forTimestamp(since)));
+        return answers.of(admin.listOffsets(request).all(), "searching offsets by time").entrySet().stream()
+                .filter(found -> found.getValue().offset() >= 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the transactional ids by producer id; none where brokers are older than 3.0. */
+    Map<Long, String> listTransactionalIds() {
+        try {
+            return answers.of(admin.listTransactions().all(), "listing transactions").stream()
+                    .collect(Collectors.toMap(
+                            TransactionListing::producerId,
+                            TransactionListing::transactionalId,
+                            (one, other) -> other));
+        } catch (UnreachableKafkaException e) {
+            if (e.getCause() instanceof UnsupportedVersionException) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+
+    private List<List<TopicPartition>> listPartitionBatches() {
+        Collection<String> topics = answers.of(admin.listTopics().names(), "listing topics");
+        return Batches.of(
+                answers.of(admin.describeTopics(topics).allTopicNames(), "describing topics").values().stream()
+                        .flatMap(topic -> topic.partitions().stream()
+                                .map(partition -> new TopicPartition(topic.name(), partition.partition())))
+                        .toList(),
+                PARTITIONS_PER_REQUEST);
+    }
+
+    private Map<TopicPartition, List<ProducerState>> describeProducers(List<TopicPartition> partitions) {
+        return answers.of(admin.describeProducers(partitions).all(), "describing producers").entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().activeProducers()));
+    }
+
+    private static Optional<String> findLastingReason(UnreachableKafkaException failure) {
+        return failure.getCause() instanceof UnsupportedVersionException
+                ? Optional.of("brokers older than 2.8 do not list their producers")
+                : failure.forAPerson();
+    }
+
+    /**
+     * A transactional producer keeps its id and gets a new epoch when it restarts. An idempotent one gets a new id, and raises its
+     * epoch after some errors without restarting.
+     */
+    static ProducerTrace toTrace(long id, Map<TopicPartition, ProducerState> states, Optional<String> transactionalId) {
+        boolean isTransactional = transactionalId.isPresent()
+                || states.values().stream()
+                        .anyMatch(state -> state.coordinatorEpoch().isPresent()
+                                || state.currentTransactionStartOffset().isPresent());
+        int epoch = states.values().stream()
+                .mapToInt(ProducerState::producerEpoch)
+                .max()
+                .orElse(0);
+        Set<String> topics =
+                states.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
+        return new ProducerTrace(
+                isTransactional ? id + "/" + epoch : Long.toString(id),
+                states.values().stream().mapToLong(ProducerState::lastSequence).sum(),
+                transactionalId.map(ClientNames::ofTransactionalId).orElse(ClientNames.ofProducerId(id)),
+                transactionalId.map(name -> "transactional producer " + name).orElse(UNNAMED + id) + " that writes to "
+                        + Objection.names(topics));
+    }
+}

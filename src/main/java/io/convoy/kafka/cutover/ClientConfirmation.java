@@ -1,0 +1,26 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.execution.notes.RunNotes;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What an operator accepted by answering the cutover step. The check before the retirement does not object to it again.
+ *
+ * @param includesUnobserved whether Convoy could not see all clients at that time
+ */
+record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
+
+    private static final String NOTE = "kafka-clients/confirmation";
+
+    static Optional<ClientConfirmation> find(RunNotes notes) {
+        return notes.find(NOTE, ClientConfirmation.class);
+    }
+
+    static void keep(RunNotes notes, ClientWatch watch) {
+        Set<String> clients =
+                watch.listObservations().stream().map(ClientObservation::name).collect(Collectors.toSet());
+        notes.keep(NOTE, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
+    }
+}

@@ -1,0 +1,64 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.base.DurationWords;
+import io.convoy.execution.notes.Measurement;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Turns a {@link ClientWatch} into a table of the evidence. Pure. */
+final class ClientMeasurements {
+
+    private static final List<String> BLIND_SPOTS = List.of(
+            "Clients that were switched off during the whole observation.",
+            "Running clients that sent no request to an old broker and whose restart leaves no trace: consumers without"
+                    + " a group, members of share and Streams groups, producers without idempotence, and transactional"
+                    + " producers under transaction.version 2.",
+            "The bootstrap list itself. Brokers do not know it, and a client with the new list may also contact an old"
+                    + " broker.");
+
+    private ClientMeasurements() {}
+
+    static Measurement ofCutover(ClientWatch watch, Set<String> waived) {
+        return of(
+                "Clients of the old brokers at the cutover",
+                "Group members, producer ids and the old brokers' request counters (JMX), polled since "
+                        + DurationWords.moment(watch.times().begun()) + ".",
+                watch,
+                waived,
+                List.of());
+    }
+
+    static Measurement ofRetirement(ClientWatch watch, Set<String> waived) {
+        return of(
+                "Clients of the old brokers before they stopped",
+                "Group members, producer ids and the old brokers' request counters (JMX), compared with the last poll"
+                        + " of the cutover.",
+                watch,
+                waived,
+                List.of("Requests between the cutover and the last hour before this check: brokers keep a counter for"
+                        + " one hour."));
+    }
+
+    private static Measurement of(
+            String title, String method, ClientWatch watch, Set<String> waived, List<String> blindSpots) {
+        List<List<String>> rows = ClientObservation.groupByClient(watch.listObservations()).entrySet().stream()
+                .map(client -> List.of(
+                        client.getKey(),
+                        ClientObservation.describe(client.getValue()),
+                        waived.contains(client.getKey()) ? "waived" : "confirmed at the cutover"))
+                .toList();
+        List<String> failures = watch.listFailures().stream()
+                .map(failure -> "Not read: " + failure + ".")
+                .toList();
+        return new Measurement(
+                title,
+                watch.times().polled(),
+                method,
+                List.of("client", "observation", "decision"),
+                rows,
+                Stream.of(failures, blindSpots, BLIND_SPOTS)
+                        .flatMap(List::stream)
+                        .toList());
+    }
+}

@@ -1,0 +1,164 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.base.DurationWords;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.kafka.clients.ClientNames;
+import io.convoy.kafka.clients.ClientSample;
+import io.convoy.kafka.clients.ProducerSample;
+import io.convoy.kafka.clients.ProducerTrace;
+import io.convoy.kafka.clients.RequestSample;
+import io.convoy.kafka.cutover.ClientObservation.Kind;
+import io.convoy.kafka.cutover.RequestLog.Sighting;
+import io.convoy.kafka.model.Objection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Tracks which clients may still have the old brokers in their bootstrap list, from the cutover until the brokers stop. Pure.
+ *
+ * <p>A client cannot change its list while it runs, so one that has not restarted still has the list that it had. One that restarts
+ * with the old list has to send a request to an old broker.
+ *
+ * @param requestFailures why the latest poll may have missed requests
+ */
+record ClientWatch(
+        Times times, MemberWatch members, ProducerWatch producers, RequestLog requests, List<String> requestFailures) {
+
+    /** A request counter shows a request for this long. A client whose counter exists already can be missed in a longer pause. */
+    private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
+
+    /** After a longer pause between two polls, the earlier observation is out of date and the count restarts. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(2);
+
+    private static final String NOTE = "kafka-clients/watch";
+
+    /** @param quietSince when a client was last seen, plus the time since then that was not observed */
+    record Times(Instant begun, Instant quietSince, Instant polled) {}
+
+    static Optional<ClientWatch> find(RunNotes notes) {
+        return notes.find(NOTE, ClientWatch.class);
+    }
+
+    void keepIn(RunNotes notes) {
+        notes.keep(NOTE, this);
+    }
+
+    /** The first sample must include the producers. */
+    static ClientWatch begin(ClientSample sample, Instant now) {
+        return new ClientWatch(
+                new Times(now, now, now),
+                MemberWatch.begin(sample.members(), now),
+                ProducerWatch.begin(sample.producers().orElseThrow(), now),
+                RequestLog.EMPTY.next(sample.requests(), now),
+                sample.requests().failures());
+    }
+
+    /** Begins a watch to which every client is new. */
+    static ClientWatch beginEmpty(Instant now) {
+        ProducerSample noProducers = new ProducerSample(List.of(), Optional.empty());
+        return begin(
+                new ClientSample(List.of(), Optional.of(noProducers), new RequestSample(Map.of(), List.of())), now);
+    }
+
+    /** @param waived clients that do not restart the quiet time */
+    ClientWatch next(ClientSample sample, Set<String> waived, Instant now) {
+        ClientWatch next = new ClientWatch(
+                new Times(times.begun(), now, now),
+                members.next(sample.members(), times.polled()),
+                sample.producers().map(found -> producers.next(found, now)).orElse(producers),
+                requests.next(sample.requests(), now),
+                sample.requests().failures());
+        boolean isQuiet = next.requestFailures.isEmpty()
+                && next.listObservations().stream()
+                        .noneMatch(seen -> seen.kind().isTransient() && !waived.contains(seen.name()));
+        return isQuiet
+                ? new ClientWatch(
+                        new Times(times.begun(), quietSince(now), now),
+                        next.members,
+                        next.producers,
+                        next.requests,
+                        List.of())
+                : next;
+    }
+
+    ClientWatch withProducers(ProducerWatch other) {
+        return new ClientWatch(times, members, other, requests, requestFailures);
+    }
+
+    private Instant quietSince(Instant now) {
+        Duration interval = Duration.between(times.polled(), now);
+        if (interval.compareTo(LONGEST_INTERVAL) > 0) {
+            return now;
+        }
+        return interval.compareTo(RATE_WINDOW) > 0
+                ? times.quietSince().plus(interval.minus(RATE_WINDOW))
+                : times.quietSince();
+    }
+
+    Duration quiet() {
+        return Duration.between(times.quietSince(), times.polled());
+    }
+
+    /** Lists why the latest poll may have missed clients. */
+    List<String> listFailures() {
+        return Stream.concat(requestFailures.stream(), producers.failure().stream())
+                .toList();
+    }
+
+    /** Lists what speaks against each client, ordered by kind and name. */
+    List<ClientObservation> listObservations() {
+        List<ClientObservation> all = new ArrayList<>();
+        members.findNotRestarted().forEach(member -> all.add(notRestarted(member.name(), member.describe())));
+        producers.findNotRestarted().forEach(trace -> all.add(notRestarted(trace.name(), trace.description())));
+        requests.sightings().forEach((name, sighting) -> all.add(observeRequests(name, sighting)));
+        members.findRejoined()
+                .forEach(member -> all.add(new ClientObservation(
+                        member.name(),
+                        Kind.REJOINED,
+                        member.describe() + " has restarted, or has only rejoined its group")));
+        all.sort(Comparator.comparing(ClientObservation::kind)
+                .thenComparing(ClientObservation::name)
+                .thenComparing(ClientObservation::description));
+        return all;
+    }
+
+    private static ClientObservation notRestarted(String name, String description) {
+        return new ClientObservation(name, Kind.NOT_RESTARTED, description + ", running since before the cutover");
+    }
+
+    private ClientObservation observeRequests(String name, Sighting sighting) {
+        boolean isCurrent = sighting.last().equals(times.polled());
+        String brokers = Objection.names(sighting.brokers());
+        String requested = isCurrent
+                ? " still sends requests to " + brokers
+                : " sent requests to " + brokers + ", last seen at " + DurationWords.moment(sighting.last());
+        List<String> started = listStartedDuring(name, sighting);
+        return new ClientObservation(
+                name,
+                isCurrent ? Kind.SENDS_REQUESTS : Kind.SENT_REQUESTS,
+                "client " + name + requested
+                        + (started.isEmpty()
+                                ? ""
+                                : " (running, possibly with the old list: " + Objection.names(started) + ")"));
+    }
+
+    /** Lists the members and producers that may be this client. Only members tell their client id and their host. */
+    private List<String> listStartedDuring(String name, Sighting sighting) {
+        Stream<String> consumers = members.findNew()
+                .filter(tracked ->
+                        ClientNames.isUser(name) || tracked.member().name().equals(name))
+                .filter(tracked -> !tracked.absentAt().isAfter(sighting.last()))
+                .map(tracked -> tracked.member().describe());
+        Stream<String> writers = producers
+                .findStartedBetween(sighting.first().minus(RATE_WINDOW), sighting.last())
+                .map(ProducerTrace::description);
+        return Stream.concat(consumers, writers).toList();
+    }
+}

@@ -1,0 +1,89 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.clients.BrokerBeans;
+import io.convoy.kafka.clients.ClientNames;
+import io.convoy.kafka.clients.ClientSample;
+import io.convoy.kafka.clients.ClientSampler;
+import io.convoy.plan.model.KafkaStep.LeaveClients;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Waits until no client is known to have the old brokers in its bootstrap list.
+ *
+ * <p>The step ends without an operator only if every client of the first poll has visibly restarted or stopped, no client was ever
+ * seen at an old broker, and this has held for the quiet time. Waived clients do not count. An answer ends the step at any time.
+ */
+@Singleton
+public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
+
+    private static final Duration LONGEST_POLL_INTERVAL = Duration.ofSeconds(4);
+    private static final int PRODUCER_SAMPLES_PER_QUIET_TIME = 3;
+    private static final int POLLS_PER_QUIET_TIME = 10;
+
+    private final ClientSampler sampler;
+
+    @Inject
+    public LeaveClientsHandler(KafkaConnections connections, BrokerBeans beans) {
+        this(ClientSampler.of(connections, beans));
+    }
+
+    LeaveClientsHandler(ClientSampler sampler) {
+        this.sampler = sampler;
+    }
+
+    @Override
+    public Class<LeaveClients> stepType() {
+        return LeaveClients.class;
+    }
+
+    @Override
+    public Outcome advance(LeaveClients step, StepContext context) {
+        Set<String> waived = ClientNames.listWaived(context);
+        ClientWatch watch = poll(step, context, waived);
+        watch.keepIn(context.notes());
+        List<ClientObservation> remaining = watch.listObservations().stream()
+                .filter(observation -> !waived.contains(observation.name()))
+                .toList();
+        CutoverStatus status = new CutoverStatus(step, watch, remaining);
+        if (context.confirmation().isEmpty() && !status.isComplete()) {
+            return status.toWait(context, pollInterval(step));
+        }
+        context.notes().measure("clients/cutover", ClientMeasurements.ofCutover(watch, waived));
+        if (context.confirmation().isEmpty()) {
+            return status.toObservedEnd(!waived.isEmpty());
+        }
+        ClientConfirmation.keep(context.notes(), watch);
+        return status.toConfirmedEnd(context.confirmation().get());
+    }
+
+    private ClientWatch poll(LeaveClients step, StepContext context, Set<String> waived) {
+        Optional<ClientWatch> earlier = ClientWatch.find(context.notes());
+        boolean withProducers = earlier.map(watch -> isProducerSampleDue(step, watch, context.now()))
+                .orElse(true);
+        ClientSample sample = sampler.sample(context.cluster(), step.brokers(), withProducers);
+        return earlier.map(watch -> watch.next(sample, waived, context.now()))
+                .orElseGet(() -> ClientWatch.begin(sample, context.now()));
+    }
+
+    private static boolean isProducerSampleDue(LeaveClients step, ClientWatch watch, Instant now) {
+        Duration interval = step.quiet().dividedBy(PRODUCER_SAMPLES_PER_QUIET_TIME);
+        return !watch.producers().sampledAt().plus(interval).isAfter(now);
+    }
+
+    private static Duration pollInterval(LeaveClients step) {
+        return Collections.min(List.of(
+                LONGEST_POLL_INTERVAL,
+                step.quiet().dividedBy(POLLS_PER_QUIET_TIME).plusMillis(100)));
+    }
+}

@@ -1,0 +1,55 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.kafka.clients.GroupMember;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Follows the members of consumer groups from the first poll of the cutover. Pure.
+ *
+ * @param firstIds the member ids at the first poll
+ * @param firstOrigins the {@linkplain GroupMember#origin origins} at the first poll
+ * @param present the members at the latest poll
+ */
+record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<Tracked> present) {
+
+    /** @param absentAt the last poll without this member */
+    record Tracked(GroupMember member, Instant absentAt) {}
+
+    static MemberWatch begin(List<GroupMember> members, Instant now) {
+        return new MemberWatch(
+                members.stream().map(GroupMember::id).collect(Collectors.toSet()),
+                members.stream().map(GroupMember::origin).collect(Collectors.toSet()),
+                members.stream().map(member -> new Tracked(member, now)).toList());
+    }
+
+    MemberWatch next(List<GroupMember> members, Instant previousPoll) {
+        Map<String, Instant> absentAt = new HashMap<>();
+        present.forEach(tracked -> absentAt.put(tracked.member().id(), tracked.absentAt()));
+        return new MemberWatch(
+                firstIds,
+                firstOrigins,
+                members.stream()
+                        .map(member -> new Tracked(member, absentAt.getOrDefault(member.id(), previousPoll)))
+                        .toList());
+    }
+
+    Stream<GroupMember> findNotRestarted() {
+        return present.stream().map(Tracked::member).filter(member -> firstIds.contains(member.id()));
+    }
+
+    /** Finds members whose new id does not prove a restart. */
+    Stream<GroupMember> findRejoined() {
+        return findNew().map(Tracked::member).filter(member -> firstOrigins.contains(member.origin()));
+    }
+
+    Stream<Tracked> findNew() {
+        return present.stream()
+                .filter(tracked -> !firstIds.contains(tracked.member().id()));
+    }
+}

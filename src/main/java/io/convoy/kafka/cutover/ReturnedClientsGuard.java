@@ -1,0 +1,152 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.clients.BrokerBeans;
+import io.convoy.kafka.clients.ClientNames;
+import io.convoy.kafka.clients.ClientSample;
+import io.convoy.kafka.clients.ClientSampler;
+import io.convoy.kafka.model.Objection;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep.LeaveClients;
+import io.convoy.plan.model.KafkaStep.NameClients;
+import io.convoy.plan.model.PlannedBroker;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Repeats the cutover's check before the old brokers of a shared cluster stop, which may be days later. It protects clients, not
+ * stored records, so each of its objections can be waived.
+ */
+@Singleton
+public class ReturnedClientsGuard implements DeletionGuard {
+
+    /** A check reads every partition, and the step is polled often while brokers stop. */
+    private static final Duration VALID_FOR = Duration.ofSeconds(30);
+
+    private static final Duration CHECK_AGAIN = Duration.ofSeconds(10);
+    private static final String NOTE = "kafka-clients/clearance";
+
+    /** The latest check that had no objection, and the old brokers that were running then. */
+    record Clearance(Instant at, Set<Integer> brokers) {}
+
+    private final ClientSampler sampler;
+
+    @Inject
+    public ReturnedClientsGuard(KafkaConnections connections, BrokerBeans beans) {
+        this(ClientSampler.of(connections, beans));
+    }
+
+    ReturnedClientsGuard(ClientSampler sampler) {
+        this.sampler = sampler;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return findCutover(step, position)
+                .map(cutover -> StepObjection.loss(
+                        "clients",
+                        cutover.datacenter(),
+                        "clients that know only the brokers of " + cutover.datacenter()
+                                + " cannot connect after their next restart"));
+    }
+
+    private static Optional<LeaveClients> findCutover(Step step, Position position) {
+        return step instanceof RetireNodes retirement && position.direction() == Direction.FORWARD
+                ? position.done(LeaveClients.class)
+                        .filter(cutover -> cutover.brokers().stream().anyMatch(broker -> retirement.nodes().stream()
+                                .anyMatch(node -> node.name().equals(broker.node()))))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        LeaveClients cutover = findCutover(step, position).orElseThrow();
+        Optional<Clearance> clearance = context.notes().find(NOTE, Clearance.class);
+        if (clearance
+                .filter(last -> last.at().plus(VALID_FOR).isAfter(context.now()))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        Set<Integer> running = cutover.brokers().stream().map(PlannedBroker::id).collect(Collectors.toSet());
+        running.retainAll(sampler.listLiveBrokers(context.cluster()));
+        boolean hasStopBegun = running.isEmpty()
+                || clearance
+                        .filter(last -> !running.containsAll(last.brokers()))
+                        .isPresent();
+        if (hasStopBegun) {
+            return Optional.empty();
+        }
+        Optional<Outcome> obstacle = checkClients(cutover, position, context);
+        if (obstacle.isEmpty()) {
+            context.notes().keep(NOTE, new Clearance(context.now(), running));
+        }
+        return obstacle;
+    }
+
+    private Optional<Outcome> checkClients(LeaveClients cutover, Position position, StepContext context) {
+        Set<String> waived = ClientNames.listWaived(context);
+        ClientWatch watch = poll(cutover, context, waived);
+        Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
+        Set<String> confirmed = confirmation.map(ClientConfirmation::clients).orElse(Set.of());
+        // An answer covers every client that was running then, also one that was idle.
+        List<ClientObservation> remaining = watch.listObservations().stream()
+                .filter(seen -> !waived.contains(seen.name()) && !confirmed.contains(seen.name()))
+                .filter(seen -> confirmation.isEmpty() || seen.kind().isRequest())
+                .toList();
+        List<StepObjection> objections = new ArrayList<>(ClientObservation.toObjections(remaining));
+        boolean mustSeeAll = isCountingRequests(position)
+                && confirmation.filter(ClientConfirmation::includesUnobserved).isEmpty();
+        if (mustSeeAll && !watch.listFailures().isEmpty()) {
+            objections.add(StepObjection.waivable(
+                    ClientNames.TYPE,
+                    "(unobserved)",
+                    "Convoy cannot see all clients: " + Objection.names(watch.listFailures())));
+        }
+        Optional<Outcome> obstacle = StepObjections.raise(
+                context,
+                "The brokers of " + cutover.datacenter() + " keep running, because clients may still depend on them: "
+                        + Objection.names(
+                                objections.stream().map(StepObjection::name).toList())
+                        + ". Check their bootstrap.servers, then waive them",
+                objections,
+                CHECK_AGAIN);
+        if (obstacle.isEmpty()) {
+            context.notes().measure("clients/retirement", ClientMeasurements.ofRetirement(watch, waived));
+        }
+        return obstacle;
+    }
+
+    /** A run of an earlier release has no notes of its cutover. Its running clients cannot be told from restarted ones any more. */
+    private ClientWatch poll(LeaveClients cutover, StepContext context, Set<String> waived) {
+        ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
+        ClientSample sample = sampler.sample(context.cluster(), cutover.brokers(), true);
+        ClientWatch watch = earlier.next(sample, waived, context.now());
+        // Each check compares producers with the cutover's last sample, so that one that wrote once stays an objection.
+        watch.withProducers(earlier.producers()).keepIn(context.notes());
+        return watch;
+    }
+
+    /** Plans without JMX never set the quota that makes brokers count, and plans of earlier releases remove it before this check. */
+    private static boolean isCountingRequests(Position position) {
+        return position.done(NameClients.class)
+                .reduce((earlier, later) -> later)
+                .filter(NameClients::named)
+                .isPresent();
+    }
+}

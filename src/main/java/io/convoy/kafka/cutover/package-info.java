@@ -1,0 +1,5 @@
+/** Follows the clients of a shared cluster from the cutover until the old brokers stop. Begin with {@link ClientWatch}. */
+@NullMarked
+package io.convoy.kafka.cutover;
+
+import org.jspecify.annotations.NullMarked;

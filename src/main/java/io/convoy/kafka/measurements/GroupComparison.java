@@ -1,0 +1,47 @@
+package io.convoy.kafka.measurements;
+
+import io.convoy.inventory.model.Counted;
+import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The committed offsets of one group for one topic, before and after a move. Pure. */
+record GroupComparison(String group, String topic, Optional<GroupOffsets> before, Optional<GroupOffsets> after) {
+
+    static final List<String> COLUMNS =
+            List.of("group", "topic", "committed before", "committed after", "lag before", "lag after", "changes");
+
+    List<String> listChanges() {
+        if (after.isEmpty()) {
+            return List.of("offsets deleted, expired or not read");
+        }
+        GroupOffsets now = after.get();
+        List<String> changes = new ArrayList<>();
+        before.filter(then -> now.sum() < then.sum())
+                .ifPresent(then -> changes.add("went back by " + (then.sum() - now.sum())));
+        before.filter(then -> now.partitions() < then.partitions())
+                .ifPresent(then -> changes.add(
+                        "offsets for " + now.partitions() + " instead of " + then.partitions() + " partitions"));
+        if (now.belowStart() > 0) {
+            changes.add("below the start offset in " + Counted.of(now.belowStart(), "partition")
+                    + ": records were deleted before the group committed them");
+        }
+        return changes;
+    }
+
+    List<String> toRow() {
+        return List.of(
+                group,
+                topic,
+                format(before.map(GroupOffsets::sum)),
+                format(after.map(GroupOffsets::sum)),
+                format(before.map(GroupOffsets::lag)),
+                format(after.map(GroupOffsets::lag)),
+                String.join("; ", listChanges()));
+    }
+
+    private static String format(Optional<Long> number) {
+        return number.map(Object::toString).orElse(OffsetComparison.ABSENT);
+    }
+}

@@ -1,0 +1,81 @@
+package io.convoy.kafka.measurements;
+
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.clients.NonIdempotentWrites;
+import io.convoy.kafka.clients.ProducerReader;
+import io.convoy.kafka.model.Objection;
+import io.convoy.plan.model.KafkaStep.MeasureOffsets;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Adds offsets and in-sync replicas to the evidence. It reports what it finds and never stops a run because of it. */
+@Singleton
+public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
+
+    private static final String BASELINE = "kafka-offsets/";
+    private static final String SHARED = "the cluster";
+
+    private static final List<String> TWO_CLUSTERS =
+            List.of("Whether a record of one cluster is in the other: the offsets of two clusters cannot be compared.");
+
+    private final KafkaConnections connections;
+
+    public MeasureOffsetsHandler(KafkaConnections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public Class<MeasureOffsets> stepType() {
+        return MeasureOffsets.class;
+    }
+
+    @Override
+    public Outcome advance(MeasureOffsets step, StepContext context) {
+        if (step.datacenters().isEmpty()) {
+            ClusterEndpointAdmin admin = connections.whole(context.cluster());
+            return new Outcome.Done(measure(step, SHARED, admin, context));
+        }
+        return new Outcome.Done(step.datacenters().stream()
+                .flatMap(name -> measure(step, name, connections.side(context.cluster(), name), context).stream())
+                .toList());
+    }
+
+    private static List<String> measure(
+            MeasureOffsets step, String cluster, ClusterEndpointAdmin admin, StepContext context) {
+        OffsetSnapshot snapshot = admin.through(OffsetReader::new).read(context.now());
+        RunNotes notes = context.notes();
+        if (step.baseline()) {
+            notes.keep(BASELINE + cluster, snapshot);
+            notes.measure("topics/" + cluster, OffsetComparison.describeBaseline(cluster, snapshot));
+            return List.of(OffsetComparison.describeSize(cluster, snapshot));
+        }
+        OffsetComparison comparison =
+                new OffsetComparison(cluster, notes.find(BASELINE + cluster, OffsetSnapshot.class), snapshot);
+        List<String> blindSpots = step.datacenters().isEmpty() ? describeAcks(admin, context) : TWO_CLUSTERS;
+        notes.measure("topics/" + cluster, comparison.measureTopics(blindSpots));
+        notes.measure("groups/" + cluster, comparison.measureGroups());
+        return comparison.summarize();
+    }
+
+    private static List<String> describeAcks(ClusterEndpointAdmin admin, StepContext context) {
+        NonIdempotentWrites writes = admin.through(ProducerReader::new)
+                .findNonIdempotentWrites(context.now())
+                .withoutCanaryOf(context.cluster());
+        List<String> sentences =
+                new ArrayList<>(List.of("Records of producers with acks=1 or acks=0 that were lost when a"
+                        + " leader changed. Later records reuse their offsets."));
+        if (!writes.topics().isEmpty()) {
+            sentences.add("The acks of the producers without idempotence that wrote in the last hour to "
+                    + Objection.names(writes.topics()) + ".");
+        }
+        writes.failure()
+                .ifPresent(reason -> sentences.add("Which topics have producers without idempotence: " + reason + "."));
+        return sentences;
+    }
+}

@@ -1,0 +1,51 @@
+package io.convoy.kafka.measurements;
+
+import io.convoy.plan.model.KafkaStep.MeasureOffsets;
+import io.convoy.plan.model.StepDraft;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The steps that measure offsets, for the plans of all strategies. Pure.
+ *
+ * @param datacenters the two clusters; empty for a shared cluster
+ */
+public record MeasurementDrafts(List<String> datacenters) {
+
+    private static final Duration EXPECTED = Duration.ofSeconds(10);
+
+    public static MeasurementDrafts ofSharedCluster() {
+        return new MeasurementDrafts(List.of());
+    }
+
+    public static MeasurementDrafts ofTwoClusters(String source, String destination) {
+        return new MeasurementDrafts(List.of(source, destination));
+    }
+
+    /** A rollback between two clusters measures only the source, because a broken destination is a reason to roll back. */
+    public StepDraft before(String phase) {
+        return StepDraft.of(
+                        phase,
+                        "measure-before",
+                        "Record offsets before the move",
+                        new MeasureOffsets(datacenters, true),
+                        EXPECTED)
+                .because("The evidence compares them with the offsets after the move.")
+                .undoneBy(
+                        new MeasureOffsets(datacenters.stream().limit(1).toList(), false),
+                        "The offsets after the rollback are recorded for the evidence.");
+    }
+
+    public StepDraft after(String phase) {
+        return StepDraft.of(
+                        phase,
+                        "measure-after",
+                        "Compare offsets with those before the move",
+                        new MeasureOffsets(datacenters, false),
+                        EXPECTED)
+                .because(
+                        "The evidence then shows each start offset that advanced and each end offset that went back, before"
+                                + " the old brokers are deleted.")
+                .notUndone("This step changes nothing.");
+    }
+}

@@ -1,0 +1,180 @@
+package io.convoy.kafka.measurements;
+
+import io.convoy.base.DurationWords;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.inventory.model.Counted;
+import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
+import io.convoy.kafka.measurements.TopicComparison.Change;
+import io.convoy.kafka.model.Objection;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Compares two snapshots of one cluster and writes the tables of the evidence, changed rows first. Pure.
+ *
+ * @param cluster names the cluster in titles and sentences
+ * @param before empty if the first measurement was skipped
+ */
+record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetSnapshot after) {
+
+    static final String ABSENT = "–";
+
+    /** Describes the first snapshot, which is all the evidence has if the run ends before the second. */
+    static Measurement describeBaseline(String cluster, OffsetSnapshot snapshot) {
+        return new Measurement(
+                "Topics of " + cluster + " before the move",
+                snapshot.at(),
+                "Start and end offsets from each partition's leader, summed by topic. They have not been compared yet.",
+                List.of("topic", "partitions", "offsets", "replicas in sync"),
+                snapshot.topics().entrySet().stream()
+                        .map(topic -> List.of(
+                                topic.getKey(),
+                                Integer.toString(topic.getValue().ends().size()),
+                                topic.getValue().describeRange(),
+                                topic.getValue().describeReplicas()))
+                        .toList(),
+                listUnreadPartitions(snapshot).toList());
+    }
+
+    /** @param blindSpots those that depend on the strategy */
+    Measurement measureTopics(List<String> blindSpots) {
+        List<String> unobserved = new ArrayList<>(blindSpots);
+        snapshots().flatMap(OffsetComparison::listUnreadPartitions).forEach(unobserved::add);
+        unobserved.add("The contents of records. Offsets also count transaction markers and compacted records.");
+        unobserved.add("Why a start offset advanced: retention and deletion look the same.");
+        unobserved.add("Topics that Convoy's user may not describe.");
+        return new Measurement(
+                "Topics of " + cluster,
+                after.at(),
+                "Start and end offsets from each partition's leader, compared by partition and summed by topic. "
+                        + describeTimes(),
+                TopicComparison.COLUMNS,
+                compareTopics().stream()
+                        .sorted(Comparator.comparing(
+                                topic -> topic.findChanges().isEmpty()))
+                        .map(TopicComparison::toRow)
+                        .toList(),
+                unobserved);
+    }
+
+    Measurement measureGroups() {
+        List<String> unobserved = new ArrayList<>();
+        snapshots()
+                .filter(snapshot -> !snapshot.unreadGroups().isEmpty())
+                .forEach(snapshot -> unobserved.add("Groups not read at " + DurationWords.moment(snapshot.at()) + ": "
+                        + Objection.names(snapshot.unreadGroups()) + "."));
+        unobserved.add("An offset that went back in one partition while the sum of its topic grew.");
+        unobserved.add(
+                "Consumers that commit no offsets to Kafka, share and Streams groups, and groups that Convoy's user"
+                        + " may not describe.");
+        return new Measurement(
+                "Consumer groups of " + cluster,
+                after.at(),
+                "Committed offsets from each group's coordinator, summed by topic. " + describeTimes(),
+                GroupComparison.COLUMNS,
+                compareGroups().stream()
+                        .sorted(Comparator.comparing(
+                                group -> group.listChanges().isEmpty()))
+                        .map(GroupComparison::toRow)
+                        .toList(),
+                unobserved);
+    }
+
+    /** Summarises both tables for the step's evidence, and names every kind of change that occurred. */
+    List<String> summarize() {
+        List<String> lines = new ArrayList<>(List.of(describeSize(cluster, after)));
+        Map<Change, List<String>> changed = new EnumMap<>(Change.class);
+        compareTopics().forEach(topic -> topic.findChanges().keySet().forEach(change -> changed.computeIfAbsent(
+                        change, kind -> new ArrayList<>())
+                .add(topic.name())));
+        changed.forEach((change, topics) -> lines.add(Counted.of(topics.size(), "topic") + " of " + cluster + " ("
+                + change.describe() + "): " + Objection.names(topics)));
+        if (before.isEmpty()) {
+            lines.add("There is no earlier measurement of " + cluster + " to compare with");
+        } else if (!changed.containsKey(Change.END_WENT_BACK) && !changed.containsKey(Change.START_ADVANCED)) {
+            lines.add("In the partitions of " + cluster
+                    + " that were read both times, no end offset is lower and no start"
+                    + " offset is higher than before");
+        }
+        List<String> groups = compareGroups().stream()
+                .filter(group -> !group.listChanges().isEmpty())
+                .map(GroupComparison::group)
+                .distinct()
+                .toList();
+        if (!groups.isEmpty()) {
+            lines.add("Groups of " + cluster + " with offsets that went back, are gone or lie below the start offset: "
+                    + Objection.names(groups));
+        }
+        return lines;
+    }
+
+    static String describeSize(String cluster, OffsetSnapshot snapshot) {
+        Collection<TopicOffsets> topics = snapshot.topics().values();
+        return "Measured " + Counted.of(topics.size(), "topic") + " and "
+                + Counted.of(snapshot.groups().size(), "group")
+                + " of " + cluster + "; "
+                + topics.stream().mapToLong(TopicOffsets::inSync).sum() + " of "
+                + topics.stream().mapToLong(TopicOffsets::replicas).sum() + " replicas are in sync";
+    }
+
+    private List<TopicComparison> compareTopics() {
+        return snapshots()
+                .flatMap(snapshot -> snapshot.topics().keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name -> new TopicComparison(
+                        name,
+                        before.map(snapshot -> snapshot.topics().get(name)),
+                        Optional.ofNullable(after.topics().get(name))))
+                .toList();
+    }
+
+    private List<GroupComparison> compareGroups() {
+        Map<String, Set<String>> topicsByGroup = new TreeMap<>();
+        snapshots().forEach(snapshot -> snapshot.groups().forEach((group, topics) -> topicsByGroup
+                .computeIfAbsent(group, name -> new TreeSet<>())
+                .addAll(topics.keySet())));
+        return topicsByGroup.entrySet().stream()
+                .flatMap(group -> group.getValue().stream()
+                        .map(topic -> new GroupComparison(
+                                group.getKey(),
+                                topic,
+                                before.flatMap(snapshot -> findOffsets(snapshot, group.getKey(), topic)),
+                                findOffsets(after, group.getKey(), topic))))
+                .toList();
+    }
+
+    private static Optional<GroupOffsets> findOffsets(OffsetSnapshot snapshot, String group, String topic) {
+        return Optional.ofNullable(snapshot.groups().get(group)).map(topics -> topics.get(topic));
+    }
+
+    private Stream<OffsetSnapshot> snapshots() {
+        return Stream.concat(before.stream(), Stream.of(after));
+    }
+
+    private String describeTimes() {
+        return "Before: "
+                + before.map(snapshot -> DurationWords.moment(snapshot.at())).orElse("not measured") + ". After: "
+                + DurationWords.moment(after.at()) + ".";
+    }
+
+    private static Stream<String> listUnreadPartitions(OffsetSnapshot snapshot) {
+        List<String> topics = snapshot.topics().entrySet().stream()
+                .filter(topic -> topic.getValue().countUnreadPartitions() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        return topics.isEmpty()
+                ? Stream.empty()
+                : Stream.of("Partitions without an answering leader at " + DurationWords.moment(snapshot.at()) + ", in "
+                        + Objection.names(topics) + ".");
+    }
+}

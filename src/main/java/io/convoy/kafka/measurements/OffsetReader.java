@@ -1,0 +1,143 @@
+package io.convoy.kafka.measurements;
+
+import io.convoy.kafka.client.KafkaLook;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
+import io.convoy.kafka.model.Batches;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Reads an {@link OffsetSnapshot} in batches. A partition or a group that cannot be read is recorded as such, so that one dead broker
+ * does not hide the rest.
+ */
+final class OffsetReader {
+
+    private static final int TOPICS_PER_REQUEST = 500;
+    private static final int PARTITIONS_PER_REQUEST = 5_000;
+    private static final int GROUPS_PER_REQUEST = 100;
+
+    private final Admin admin;
+    private final KafkaLook.Answers answers;
+
+    OffsetReader(Admin admin, KafkaLook.Answers answers) {
+        this.admin = admin;
+        this.answers = answers;
+    }
+
+    OffsetSnapshot read(Instant now) {
+        List<String> names = List.copyOf(answers.of(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics"));
+        Map<String, TopicOffsets> topics = new TreeMap<>();
+        Batches.of(names, TOPICS_PER_REQUEST).forEach(batch -> topics.putAll(readTopics(batch)));
+        List<String> groupIds =
+                answers
+                        .of(
+                                admin.listGroups(ListGroupsOptions.forConsumerGroups())
+                                        .all(),
+                                "listing groups")
+                        .stream()
+                        .map(GroupListing::groupId)
+                        .toList();
+        Map<String, Map<String, GroupOffsets>> groups = new TreeMap<>();
+        Batches.of(groupIds, GROUPS_PER_REQUEST).forEach(batch -> groups.putAll(readGroups(batch, topics)));
+        return new OffsetSnapshot(
+                now,
+                topics,
+                groups,
+                groupIds.stream().filter(id -> !groups.containsKey(id)).sorted().toList());
+    }
+
+    private Map<String, TopicOffsets> readTopics(List<String> names) {
+        Map<String, TopicDescription> described =
+                answers.of(admin.describeTopics(names).allTopicNames(), "describing topics");
+        // The admin client retries a partition without a leader until its timeout.
+        List<TopicPartition> led = described.values().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.leader() != null
+                                && !partition.leader().isEmpty())
+                        .map(partition -> new TopicPartition(topic.name(), partition.partition())))
+                .toList();
+        Map<TopicPartition, Long> starts = readOffsets(led, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = readOffsets(led, OffsetSpec.latest());
+        Map<String, TopicOffsets> topics = new HashMap<>();
+        described.forEach((name, topic) -> topics.put(
+                name,
+                new TopicOffsets(
+                        String.valueOf(topic.topicId()),
+                        listByPartition(topic, starts),
+                        listByPartition(topic, ends),
+                        topic.partitions().stream()
+                                .mapToInt(partition -> partition.replicas().size())
+                                .sum(),
+                        topic.partitions().stream()
+                                .mapToInt(partition -> partition.isr().size())
+                                .sum())));
+        return topics;
+    }
+
+    private static List<Long> listByPartition(TopicDescription topic, Map<TopicPartition, Long> offsets) {
+        return IntStream.range(0, topic.partitions().size())
+                .mapToObj(partition ->
+                        offsets.getOrDefault(new TopicPartition(topic.name(), partition), TopicOffsets.UNREAD))
+                .toList();
+    }
+
+    private Map<TopicPartition, Long> readOffsets(List<TopicPartition> partitions, OffsetSpec spec) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (List<TopicPartition> batch : Batches.of(partitions, PARTITIONS_PER_REQUEST)) {
+            ListOffsetsResult result = admin.listOffsets(
+                    batch.stream().collect(Collectors.toMap(partition -> partition, partition -> spec)));
+            batch.forEach(partition -> findAnswer(result.partitionResult(partition), "reading offsets")
+                    .ifPresent(found -> offsets.put(partition, found.offset())));
+        }
+        return offsets;
+    }
+
+    private Map<String, Map<String, GroupOffsets>> readGroups(List<String> groupIds, Map<String, TopicOffsets> topics) {
+        ListConsumerGroupOffsetsResult result = admin.listConsumerGroupOffsets(
+                groupIds.stream().collect(Collectors.toMap(id -> id, id -> new ListConsumerGroupOffsetsSpec())));
+        Map<String, Map<String, GroupOffsets>> groups = new HashMap<>();
+        groupIds.forEach(id -> findAnswer(result.partitionsToOffsetAndMetadata(id), "reading the offsets of a group")
+                .ifPresent(committed -> groups.put(id, sumByTopic(committed, topics))));
+        return groups;
+    }
+
+    private static Map<String, GroupOffsets> sumByTopic(
+            Map<TopicPartition, OffsetAndMetadata> committed, Map<String, TopicOffsets> topics) {
+        Map<String, GroupOffsets> sums = new TreeMap<>();
+        committed.forEach((partition, offset) -> {
+            TopicOffsets topic = topics.get(partition.topic());
+            if (offset != null && topic != null) {
+                sums.merge(partition.topic(), topic.locate(partition.partition(), offset.offset()), GroupOffsets::plus);
+            }
+        });
+        return sums;
+    }
+
+    private <T> Optional<T> findAnswer(KafkaFuture<T> future, String doing) {
+        try {
+            return Optional.of(answers.of(future, doing));
+        } catch (UnreachableKafkaException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.convoy.kafka.measurements;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The offsets of one cluster at one moment. It is stored in the run's notes, with two numbers for each partition and one entry for
+ * each topic of a group.
+ *
+ * @param topics by name
+ * @param groups by group and then by topic
+ * @param unreadGroups those whose coordinator did not answer
+ */
+record OffsetSnapshot(
+        Instant at,
+        Map<String, TopicOffsets> topics,
+        Map<String, Map<String, GroupOffsets>> groups,
+        List<String> unreadGroups) {
+
+    /**
+     * The offsets that a group has committed for one topic.
+     *
+     * @param partitions how many have a committed offset
+     * @param lag the sum of their distances to the end offsets
+     * @param belowStart in how many of them the committed offset is below the start offset
+     */
+    record GroupOffsets(int partitions, long sum, long lag, int belowStart) {
+
+        GroupOffsets plus(GroupOffsets other) {
+            return new GroupOffsets(
+                    partitions + other.partitions, sum + other.sum, lag + other.lag, belowStart + other.belowStart);
+        }
+    }
+}

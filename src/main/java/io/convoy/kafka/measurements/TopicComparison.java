@@ -1,0 +1,95 @@
+package io.convoy.kafka.measurements;
+
+import io.convoy.inventory.model.Counted;
+import io.convoy.kafka.model.Objection;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One topic before and after a move. Partitions are compared one by one, so that growth in one cannot hide a loss in another. Pure.
+ *
+ * @param before empty if the topic was not listed then
+ * @param after empty if the topic is not listed any more
+ */
+record TopicComparison(String name, Optional<TopicOffsets> before, Optional<TopicOffsets> after) {
+
+    static final List<String> COLUMNS = List.of(
+            "topic", "partitions", "offsets before", "offsets after", "in sync before", "in sync after", "changes");
+
+    /** What happened to a topic, apart from new records; the most serious first. */
+    enum Change {
+        END_WENT_BACK("an end offset went back"),
+        GONE("deleted or no longer visible"),
+        RECREATED("deleted and created again"),
+        START_ADVANCED("a start offset advanced, by retention or by deletion"),
+        OUT_OF_SYNC("replicas out of sync"),
+        NOT_COMPARED("partitions not read");
+
+        private final String description;
+
+        Change(String description) {
+            this.description = description;
+        }
+
+        String describe() {
+            return description;
+        }
+    }
+
+    /** Returns the details of each change. */
+    Map<Change, String> findChanges() {
+        Map<Change, String> changes = new EnumMap<>(Change.class);
+        if (after.isEmpty()) {
+            changes.put(Change.GONE, Change.GONE.describe());
+            return changes;
+        }
+        TopicOffsets now = after.get();
+        if (now.inSync() < now.replicas()) {
+            changes.put(Change.OUT_OF_SYNC, Counted.of(now.replicas() - now.inSync(), "replica") + " out of sync");
+        }
+        if (now.countUnreadPartitions()
+                        + before.map(TopicOffsets::countUnreadPartitions).orElse(0)
+                > 0) {
+            changes.put(Change.NOT_COMPARED, "some partitions were not read and are missing from the sums");
+        }
+        before.ifPresent(then -> {
+            if (!then.id().equals(now.id())) {
+                changes.put(Change.RECREATED, Change.RECREATED.describe());
+            }
+            int[] compared = then.listReadPartitions().filter(now::isRead).toArray();
+            describeShift("end went back", compared, then.ends(), now.ends())
+                    .ifPresent(shift -> changes.put(Change.END_WENT_BACK, shift));
+            describeShift("start advanced", compared, now.starts(), then.starts())
+                    .ifPresent(shift -> changes.put(Change.START_ADVANCED, shift));
+        });
+        return changes;
+    }
+
+    private static Optional<String> describeShift(String what, int[] partitions, List<Long> higher, List<Long> lower) {
+        List<Integer> shifted = Arrays.stream(partitions)
+                .filter(partition -> higher.get(partition) > lower.get(partition))
+                .boxed()
+                .toList();
+        long distance = shifted.stream()
+                .mapToLong(partition -> higher.get(partition) - lower.get(partition))
+                .sum();
+        return shifted.isEmpty()
+                ? Optional.empty()
+                : Optional.of(what + " by " + distance + (shifted.size() == 1 ? " in partition " : " in partitions ")
+                        + Objection.names(shifted));
+    }
+
+    List<String> toRow() {
+        return List.of(
+                name,
+                Integer.toString(after.or(this::before).orElseThrow().ends().size()),
+                before.map(TopicOffsets::describeRange).orElse(OffsetComparison.ABSENT),
+                after.map(TopicOffsets::describeRange).orElse(OffsetComparison.ABSENT),
+                before.map(TopicOffsets::describeReplicas).orElse(OffsetComparison.ABSENT),
+                after.map(TopicOffsets::describeReplicas).orElse(OffsetComparison.ABSENT),
+                String.join("; ", findChanges().values()));
+    }
+}

@@ -1,0 +1,30 @@
+package io.convoy.kafka.planning;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.kafka.clients.ClientSurvey;
+import io.convoy.kafka.sharedcluster.KafkaFacts;
+import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.review.PlanCheck;
+import jakarta.inject.Singleton;
+import java.util.List;
+
+/** Adds the clients of a Kafka cluster to its plan, whatever the strategy. They are findings, so they never make a plan stale. */
+@Singleton
+final class ClientPlanCheck implements PlanCheck {
+
+    private final ClientSurvey survey;
+
+    ClientPlanCheck(ClientSurvey survey) {
+        this.survey = survey;
+    }
+
+    @Override
+    public List<Finding> check(Cluster cluster, ChangePlan plan) {
+        return cluster instanceof KafkaCluster && KafkaFacts.haveSeenTheCluster(plan.facts())
+                ? survey.listFindings(cluster, plan.strategy().equals(SharedClusterPlan.STRATEGY))
+                : List.of();
+    }
+}

@@ -1,0 +1,138 @@
+package io.convoy.kafka.cutover;
+
+import io.convoy.base.StepId;
+import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.notes.Waiver;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepDriver;
+import io.convoy.execution.store.JsonNotes;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.clients.ClientSample;
+import io.convoy.kafka.clients.ClientSampler;
+import io.convoy.kafka.clients.GroupMember;
+import io.convoy.kafka.clients.ProducerSample;
+import io.convoy.kafka.clients.ProducerTrace;
+import io.convoy.kafka.clients.RequestSample;
+import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep.LeaveClients;
+import io.convoy.plan.model.PlannedBroker;
+import io.convoy.plan.model.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A cluster whose clients a test changes between polls, with the cutover step and the guard of one run. */
+final class ScriptedClients implements ClientSampler {
+
+    static final String OLD_BROKER = "dc-old-1";
+
+    final List<GroupMember> members = new ArrayList<>();
+    final Map<String, Long> producers = new TreeMap<>();
+    final Map<String, Boolean> counters = new TreeMap<>();
+    final List<String> jmxFailures = new ArrayList<>();
+    final Set<Integer> liveBrokers = new HashSet<>(Set.of(1, 2, 3, 4, 5, 6));
+    Optional<String> producerFailure = Optional.empty();
+
+    private final ChangePlan plan = SharedClusterPlan.of("demo-kafka", PaymentsView.healthy());
+    private final Cluster cluster = PaymentsView.cluster();
+    private final RunNotes notes = JsonNotes.empty();
+    private Instant now = Instant.parse("2026-11-21T10:00:00Z");
+
+    @Override
+    public ClientSample sample(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers) {
+        List<ProducerTrace> traces = producers.entrySet().stream()
+                .map(producer -> new ProducerTrace(
+                        producer.getKey(),
+                        producer.getValue(),
+                        "producer-id=" + producer.getKey(),
+                        "producer id " + producer.getKey()))
+                .toList();
+        return new ClientSample(
+                List.copyOf(members),
+                Optional.of(new ProducerSample(traces, producerFailure)).filter(sample -> withProducers),
+                new RequestSample(
+                        jmxFailures.isEmpty() ? Map.of(OLD_BROKER, Map.copyOf(counters)) : Map.of(),
+                        List.copyOf(jmxFailures)));
+    }
+
+    @Override
+    public Set<Integer> listLiveBrokers(Cluster cluster) {
+        return liveBrokers;
+    }
+
+    RunNotes notes() {
+        return notes;
+    }
+
+    void pass(Duration time) {
+        now = now.plus(time);
+    }
+
+    /** Polls the cutover step four seconds after the last poll. Its quiet time is ten seconds. */
+    Outcome poll() {
+        return poll(Optional.empty());
+    }
+
+    Outcome answer() {
+        return poll(Optional.of("checked"));
+    }
+
+    Outcome pollBeyondQuietTime() {
+        IntStream.range(0, 3).forEach(poll -> poll());
+        return poll();
+    }
+
+    private Outcome poll(Optional<String> answer) {
+        pass(Duration.ofSeconds(4));
+        LeaveClients step =
+                (LeaveClients) plan.steps().get(indexOf(LeaveClients.class)).apply();
+        return new LeaveClientsHandler(this).advance(step, context(answer));
+    }
+
+    /** Checks the guards as the runner does before it polls the step that stops the old brokers. */
+    Optional<Outcome> checkBeforeRetirement() {
+        int index = indexOf(RetireNodes.class);
+        return new DeletionGuards(List.of(new ReturnedClientsGuard(this)))
+                .check(
+                        plan.steps().get(index).apply(),
+                        new Position(plan, index, Direction.FORWARD),
+                        context(Optional.empty()));
+    }
+
+    void waive(Outcome outcome) {
+        StepObjections.listIn(outcome)
+                .forEach(objection -> Waiver.keep(notes, new Waiver(objection, "test", "test", now)));
+    }
+
+    static List<String> listNames(Outcome outcome) {
+        return StepObjections.listIn(outcome).stream().map(StepObjection::name).toList();
+    }
+
+    private int indexOf(Class<? extends Step> type) {
+        return plan.steps().stream()
+                .map(step -> step.apply().getClass())
+                .toList()
+                .indexOf(type);
+    }
+
+    private StepContext context(Optional<String> answer) {
+        return new StepContext(
+                StepDriver.RUN, new StepId("step"), Direction.FORWARD, cluster, 1, now, now, answer, notes);
+    }
+}

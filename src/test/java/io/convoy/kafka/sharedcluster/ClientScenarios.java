@@ -1,0 +1,167 @@
+package io.convoy.kafka.sharedcluster;
+
+import static io.convoy.kafka.client.KafkaRig.says;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.StepDriver;
+import io.convoy.execution.run.StepHandler;
+import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.clients.BrokerBeans;
+import io.convoy.kafka.clients.ClientNaming;
+import io.convoy.kafka.clients.ClientSurvey;
+import io.convoy.kafka.clients.NameClientsHandler;
+import io.convoy.kafka.clients.ProducerWaits;
+import io.convoy.kafka.cutover.LeaveClientsHandler;
+import io.convoy.kafka.cutover.ReturnedClientsGuard;
+import io.convoy.kafka.twoclusters.LabSteps;
+import io.convoy.lab.kafkaclients.KafkaWitness;
+import io.convoy.lab.nodes.TestKafka;
+import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep.LeaveClients;
+import io.convoy.plan.model.KafkaStep.NameClients;
+import io.convoy.plan.model.PlannedStep;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link SharedClusterMoveIT} shows about clients, on its running brokers. */
+final class ClientScenarios implements AutoCloseable {
+
+    static final String ACKS_1_TOPIC = "acks-one";
+
+    private static final String OLD_SERVERS = TestKafka.SOURCE.bootstrapServers();
+
+    private final KafkaRig rig;
+    private final LabSteps steps;
+    private final BrokerBeans beans = new BrokerBeans();
+    private final Admin admin = new KafkaRoute(OLD_SERVERS).admin(Duration.ofMinutes(1));
+
+    ClientScenarios(KafkaRig rig, LabSteps steps) {
+        this.rig = rig;
+        this.steps = steps;
+    }
+
+    void assertPlanListsClientsAndTheirRisks() throws Exception {
+        admin.createTopics(List.of(new NewTopic(ACKS_1_TOPIC, Map.of(0, List.of(4, 5, 6)))))
+                .all()
+                .get();
+        OldClients.write(ACKS_1_TOPIC, Map.of("bootstrap.servers", OLD_SERVERS, "acks", "1"));
+        ClientSurvey survey = new ClientSurvey(rig.links(), beans, Clock.systemUTC());
+
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(survey.listFindings(rig.cluster(), true))
+                .extracting(finding -> finding.subject() + ": " + finding.message())
+                .anyMatch(line -> line.startsWith("acks: ") && line.endsWith("acks=1: " + ACKS_1_TOPIC + "."))
+                .anyMatch(line -> line.matches("client libraries: .*apache-kafka-java \\d.*"))
+                .anyMatch(line -> line.startsWith("client transactional-id="))
+                .anyMatch(line ->
+                        line.matches("client consumer-witness-\\d+: Consumer in group witness, which reads witness.")));
+        assertThat(ClientSurvey.describeClients(rig.links().whole(rig.cluster())))
+                .anyMatch(line -> line.matches("consumer group witness, .*consumer-witness-\\d+ at 127.0.0.1"));
+    }
+
+    /** @param moveOthers restarts the well-behaved clients with the new bootstrap list */
+    void assertCutoverRemembersClientsWithTheOldList(Runnable moveOthers) {
+        rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
+        LeaveClients step = steps.apply("cutover", LeaveClients.class);
+        LeaveClientsHandler handler = new LeaveClientsHandler(rig.links(), beans);
+        Outcome undecided;
+        try (OldClients clients = OldClients.reading(OLD_SERVERS, KafkaWitness.TOPIC)) {
+            rig.until(handler, step, says("consumer forgotten of group reports at 127.0.0.1, running since before"));
+            moveOthers.run();
+            clients.rejoin();
+            OldClients.write(OLD_SERVERS, "load-1");
+            rig.goOn(
+                    handler, step, says("forgotten of group reports at 127.0.0.1 has restarted, or has only rejoined"));
+
+            undecided = rig.goOn(handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
+        }
+
+        System.out.println(undecided);
+        assertThat(listNames(undecided)).as("after the quiet time").contains("client:unconfigured", "client:forgotten");
+        Outcome end = rig.goOn(handler, step, this::waiveUntilDone);
+        assertThat(end.toString())
+                .contains("No request of a client was seen at the 3 brokers of dc_old", "except for waived");
+        assertThat(ProducerWaits.of(rig.cluster(), rig.links(), beans))
+                .as("the latency of the witness's producers")
+                .hasValueSatisfying(latency -> assertThat(latency.p99()).isPositive());
+    }
+
+    /** One client is counted by its client id, the other by its user, who has a request quota. */
+    void assertBrokersStopOnlyAfterLateClientsAreWaived(StepHandler<RetireNodes, ?> retirement) throws Exception {
+        RetireNodes step = steps.apply("retire-dc_old", RetireNodes.class);
+        int index =
+                steps.plan().steps().stream().map(PlannedStep::apply).toList().indexOf(step);
+        StepHandler<RetireNodes, ?> guarded = StepDriver.guarded(
+                retirement,
+                new Position(steps.plan(), index, Direction.FORWARD),
+                new ReturnedClientsGuard(rig.links(), beans));
+        OldClients.write("load-1", Map.of("bootstrap.servers", OLD_SERVERS, "client.id", "nightly-export"));
+
+        Outcome first = rig.until(guarded, step, outcome -> true);
+        System.out.println(first);
+        assertThat(listNames(first)).contains("client:nightly-export").doesNotContain("client:unconfigured");
+
+        setUserQuota(1_000_000.0);
+        rig.goOn(guarded, step, outcome -> {
+            OldClients.write(OLD_SERVERS, "load-1");
+            return listNames(outcome).contains("client:user=ANONYMOUS");
+        });
+        setUserQuota(null);
+        assertThat(rig.look().brokers()).hasSize(6);
+
+        rig.goOn(guarded, step, this::waiveUntilDone);
+    }
+
+    void assertQuotaIsRemoved() {
+        rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
+        // The broker that is asked may not have heard of the change yet.
+        await().atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(rig.links().to(rig.cluster()).through(ClientNaming::new))
+                        .hasToString("request_percentage=none for convoy"));
+    }
+
+    private void setUserQuota(@Nullable Double limit) throws Exception {
+        ClientQuotaEntity user = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "ANONYMOUS"));
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                        user, List.of(new ClientQuotaAlteration.Op("request_percentage", limit)))))
+                .all()
+                .get();
+    }
+
+    private boolean waiveUntilDone(Outcome outcome) {
+        if (!listNames(outcome).isEmpty()) {
+            rig.driver().overrule(outcome);
+        }
+        return outcome instanceof Outcome.Done;
+    }
+
+    private static boolean awaitsAnswer(Outcome outcome) {
+        return outcome instanceof Outcome.NeedsOperator needs
+                && needs.request().need() == OperatorRequest.Need.CONFIRMATION
+                && !needs.progress().detail().contains("cannot see all clients");
+    }
+
+    private static List<String> listNames(Outcome outcome) {
+        return StepObjections.listIn(outcome).stream().map(StepObjection::name).toList();
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+        beans.close();
+    }
+}

@@ -1,0 +1,69 @@
+package io.convoy.kafka.sharedcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.execution.notes.Measurement;
+import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.measurements.MeasureOffsetsHandler;
+import io.convoy.kafka.twoclusters.LabSteps;
+import io.convoy.lab.kafkaclients.KafkaWitness;
+import io.convoy.lab.nodes.TestKafka;
+import io.convoy.lab.servers.KafkaRoute;
+import io.convoy.plan.model.KafkaStep.MeasureOffsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+
+/** What {@link SharedClusterMoveIT} shows about the offsets in the evidence, on its running brokers. */
+record OffsetScenarios(KafkaRig rig, LabSteps steps) {
+
+    void measureBefore() {
+        rig.complete(new MeasureOffsetsHandler(rig.links()), steps.apply("measure-before", MeasureOffsets.class));
+    }
+
+    void assertEvidenceShowsOffsetsAndDeletedRecords() throws Exception {
+        try (Admin admin = new KafkaRoute(TestKafka.DESTINATION.bootstrapServers()).admin(Duration.ofMinutes(1))) {
+            admin.deleteRecords(Map.of(new TopicPartition("load-2", 0), RecordsToDelete.beforeOffset(5)))
+                    .all()
+                    .get();
+        }
+
+        List<String> evidence = rig.complete(
+                new MeasureOffsetsHandler(rig.links()), steps.apply("measure-after", MeasureOffsets.class));
+
+        System.out.println(evidence + "\n" + rig.driver().notes().listMeasurements());
+        assertThat(evidence)
+                .anyMatch(line -> line.contains("start offset advanced") && line.endsWith(": load-2"))
+                .noneMatch(line -> line.contains("an end offset went back"));
+        Measurement topics = findMeasurement("Topics of the cluster");
+        assertThat(findRow(topics, "load-2").get(6)).contains("start advanced by 5 in partition 0");
+        List<String> witness = findRow(topics, KafkaWitness.TOPIC);
+        assertThat(endOf(witness.get(3))).isGreaterThan(endOf(witness.get(2)));
+        assertThat(witness.get(5)).endsWith(" of 9");
+        assertThat(topics.unobserved()).anyMatch(line -> line.endsWith(" to " + ClientScenarios.ACKS_1_TOPIC + "."));
+        assertThat(Long.parseLong(findRow(findMeasurement("Consumer groups of the cluster"), KafkaWitness.GROUP)
+                        .get(3)))
+                .isGreaterThan(endOf(witness.get(2)));
+    }
+
+    private Measurement findMeasurement(String title) {
+        return rig.driver().notes().listMeasurements().stream()
+                .filter(measurement -> measurement.title().equals(title))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<String> findRow(Measurement table, String name) {
+        return table.rows().stream()
+                .filter(row -> row.get(0).equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static long endOf(String range) {
+        return Long.parseLong(range.substring(range.lastIndexOf(' ') + 1));
+    }
+}
