@@ -59,6 +59,14 @@ public record SecretReference(@JsonValue String value) {
         return Rules.configured().allow(this);
     }
 
+    /** Names the setting that would allow this reference. */
+    public String describeAllowance() {
+        String place = value.substring(value.indexOf(':') + 1);
+        return value.startsWith("env:")
+                ? "add " + place + " to convoy.secrets.environment"
+                : "put the secret into a file in one of convoy.secrets.directories";
+    }
+
     /** For references that stand in the server's own configuration, which nobody writes from outside. */
     public String readAsConfigured(Map<String, String> environment) {
         return findAsConfigured(environment::get).orElseThrow(this::unavailable);

@@ -66,6 +66,7 @@ record Evidence(
             "verify-settings",
             "check-ownership",
             "check-seeds",
+            "check-empty-datacenter",
             "deliver-hints",
             "verify-datacenter",
             "prove-no-clients",

@@ -171,7 +171,12 @@ class ProgramApiTest {
         ProgramCalls.put(program).then().statusCode(200);
         String seenByBoth = get("/api/v1/program").header("ETag");
 
-        put(program, Map.of()).then().statusCode(428);
+        System.setProperty("convoy.api.require-if-match", "true");
+        try {
+            put(program, Map.of()).then().statusCode(428);
+        } finally {
+            System.clearProperty("convoy.api.require-if-match");
+        }
         put(program, Map.of("If-Match", seenByBoth)).then().statusCode(200);
         put(program, Map.of("If-Match", seenByBoth))
                 .then()

@@ -18,23 +18,25 @@ public record Preconditions(
     }
 
     /**
-     * The version that is to be replaced, 0 for none.
+     * The version that is to be replaced, 0 for none; empty if the caller names none and need not.
      *
      * @param present the one that stands
      */
-    public long over(long present) {
+    public Optional<Long> over(long present, boolean isRequired) {
         if (ifMatch != null) {
             boolean matches = present > 0
                     && Arrays.stream(ifMatch.split(","))
                             .map(String::strip)
                             .anyMatch(tag -> tag.equals("*") || tag.equals('"' + String.valueOf(present) + '"'));
-            return matches ? present : -1;
+            return Optional.of(matches ? present : -1);
         }
-        return Optional.ofNullable(ifNoneMatch)
+        Optional<Long> first = Optional.ofNullable(ifNoneMatch)
                 .filter(tag -> tag.strip().equals("*"))
-                .map(tag -> 0L)
-                .orElseThrow(() -> Refusal.unconditional(
-                        "Say which version is replaced: If-Match with the ETag that GET has answered, or If-None-Match: *"
-                                + " for the first one"));
+                .map(tag -> 0L);
+        if (first.isEmpty() && isRequired) {
+            throw Refusal.unconditional(
+                    "Say which version is replaced: If-Match with the ETag that GET has answered, or If-None-Match: * for the first one");
+        }
+        return first;
     }
 }

@@ -31,11 +31,13 @@ class RequestGate {
     private static final String FIGURES = "/q/metrics";
 
     private final Authentication authentication;
+    private final ServedForms forms;
 
     /** When the large body began that is being read, as the machine's counter; 0 for none. */
     private final AtomicLong large = new AtomicLong();
 
-    RequestGate(Authentication authentication) {
+    RequestGate(Authentication authentication, ServedForms forms) {
+        this.forms = forms;
         this.authentication = authentication;
     }
 
@@ -49,6 +51,7 @@ class RequestGate {
     private void check(RoutingContext context) {
         HttpServerRequest request = context.request();
         String authority = authority(request);
+        acceptAbsentBody(context);
         Optional<Objection> objection = objection(request.uri(), request.getHeader("Accept"), authority)
                 .or(() -> BodyLimit.objection(
                         context.normalizedPath(),
@@ -63,6 +66,19 @@ class RequestGate {
             oneByOne(context);
         } else {
             context.next();
+        }
+    }
+
+    /** A route whose JSON body is optional needs no content type from a caller that sends no body, such as {@code curl -X POST}. */
+    private void acceptAbsentBody(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        String length = request.getHeader("Content-Length");
+        boolean hasBody = length == null ? request.getHeader("Transfer-Encoding") != null : !length.equals("0");
+        if (!hasBody
+                && request.method().name().equals("POST")
+                && context.normalizedPath().startsWith("/api/")
+                && forms.read(context.normalizedPath(), "POST").equals(MediaType.APPLICATION_JSON)) {
+            request.headers().set("Content-Type", MediaType.APPLICATION_JSON);
         }
     }
 

@@ -33,6 +33,8 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +47,14 @@ class ProgramResource {
 
     private final Programs programs;
     private final CallerIdentity caller;
+    private final Supplier<Boolean> requiresIfMatch;
 
-    ProgramResource(Programs programs, CallerIdentity caller) {
+    ProgramResource(
+            Programs programs,
+            CallerIdentity caller,
+            @ConfigProperty(name = "convoy.api.require-if-match", defaultValue = "false")
+                    Supplier<Boolean> requiresIfMatch) {
+        this.requiresIfMatch = requiresIfMatch;
         this.programs = programs;
         this.caller = caller;
     }
@@ -169,19 +177,19 @@ class ProgramResource {
             summary = "Replace the program (JSON or YAML). It applies at once to everything that starts from now on",
             description =
                     "Send the ETag of the version that you replace as If-Match, or If-None-Match: * for the first one."
-                            + " 428: you sent neither. 412: someone else has changed the program meanwhile. 422: nothing"
-                            + " was changed, and problems[] lists each problem with its place; a selector that matches no"
+                            + " 428: you sent neither, and the server has convoy.api.require-if-match. 412: someone else has changed the program meanwhile. 422: nothing"
+                            + " was changed, and problems[] lists each problem with its place; a new selector that matches no"
                             + " cluster is one, unless allowEmpty=true. comment says why; the list of versions shows it.")
     public Response replace(
             @BeanParam Preconditions preconditions,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,
             @QueryParam("comment") @Nullable String comment,
             String document) {
-        long over = preconditions.over(programs.program().version());
+        Optional<Long> over = preconditions.over(programs.program().version(), requiresIfMatch.get());
         Program program = ProgramForm.read(document);
         ProgramChange change = new ProgramChange(
                 program,
-                Optional.of(over),
+                over,
                 YesOrNo.of("allowEmpty", allowEmpty),
                 Optional.ofNullable(comment).orElse(""));
         return ProgramPlaces.located(document, () -> json(programs.replace(change, caller.actor())));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -43,6 +44,13 @@ public class HookPost {
                         .toList(),
                 config.loopback());
         this.client = new HookClient(route, config.webhookTimeout());
+    }
+
+    /** Lists the receiver's references that this server may not read. */
+    public List<SecretReference> listForbidden(HookReceiver receiver) {
+        return Stream.concat(Stream.of(receiver.url()), receiver.secret().stream())
+                .filter(reference -> !configured.contains(reference) && !reference.isAllowed())
+                .toList();
     }
 
     HookReply send(HookReceiver receiver, HookEvent event) {

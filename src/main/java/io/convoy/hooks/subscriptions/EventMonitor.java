@@ -13,11 +13,14 @@ class EventMonitor {
 
     private final Subscribers subscribers;
     private final EventCourier courier;
+    private final ForbiddenSubscribers forbidden;
     private final KeyedTasks<SecretReference> tasks;
 
-    EventMonitor(Subscribers subscribers, EventCourier courier, BackgroundWork background) {
+    EventMonitor(
+            Subscribers subscribers, EventCourier courier, ForbiddenSubscribers forbidden, BackgroundWork background) {
         this.subscribers = subscribers;
         this.courier = courier;
+        this.forbidden = forbidden;
         this.tasks = background.tasks("Sending events to subscriber");
     }
 
@@ -26,6 +29,7 @@ class EventMonitor {
             every = "{convoy.hooks.events-every:1s}",
             concurrentExecution = ConcurrentExecution.SKIP)
     void deliver() {
+        forbidden.logOnce();
         subscribers.subscriptions().forEach(each -> tasks.begin(each.url(), () -> courier.deliver(each)));
     }
 }

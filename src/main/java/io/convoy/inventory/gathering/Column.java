@@ -98,6 +98,11 @@ public enum Column {
                 .findFirst();
     }
 
+    /** Tells whether the header is another word that may stand for this column, as opposed to a typing error. */
+    public boolean hasSynonym(String header) {
+        return isAmong(similar, letters(header));
+    }
+
     public boolean isMeantBy(String header) {
         if (header.length() > LONGEST) {
             return false;

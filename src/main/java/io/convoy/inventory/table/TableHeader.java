@@ -58,8 +58,21 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         mapping.columns().keySet().stream()
                 .filter(known -> line.cells().stream().noneMatch(known::equalsIgnoreCase))
                 .forEach(known -> reportUnmapped(known, mapping, problems));
-        labels.keySet().forEach(label -> Column.meantBy(label, columns.keySet())
-                .ifPresent(column -> reportSlip(label, column, problems)));
+        labels.keySet().forEach(label -> Column.meantBy(label, columns.keySet()).ifPresent(column -> {
+            if (column != Column.ENVIRONMENT && column.hasSynonym(label)) {
+                noteLabel(label, column, problems);
+            } else {
+                reportSlip(label, column, problems);
+            }
+        }));
+    }
+
+    private void noteLabel(String label, Column similar, Problems problems) {
+        problems.notes()
+                .guessed(
+                        place(labels.getOrDefault(label, 0), problems),
+                        "column " + Quoted.of(label) + " was read as a label; if it is the " + similar.header()
+                                + ", call it '" + similar.header() + "'");
     }
 
     /** Other tables may have the column; but not where this one has it under nearly the same name. */

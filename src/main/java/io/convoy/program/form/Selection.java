@@ -48,7 +48,7 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /** What means no cluster at all: a window of nobody lets everybody move, a limit of nothing limits nothing. */
-    public static List<Problem> ofNothing(Program program, List<Subject> fleet) {
+    private static List<Problem> ofNothing(Program program, List<Subject> fleet) {
         List<Problem> problems = new ArrayList<>();
         of(program, fleet).stream()
                 .filter(selection -> selection.clusters() == 0)
@@ -64,6 +64,19 @@ public record Selection(String pointer, String select, long clusters) {
             }
         }
         return problems;
+    }
+
+    /** Lists the empty selections that the earlier program does not have in the same section, wherever they have moved within it. */
+    public static List<Problem> listNewlyEmpty(Program program, Program earlier, List<Subject> fleet) {
+        Set<String> accepted =
+                ofNothing(earlier, fleet).stream().map(Selection::withoutIndex).collect(Collectors.toSet());
+        return ofNothing(program, fleet).stream()
+                .filter(problem -> !accepted.contains(withoutIndex(problem)))
+                .toList();
+    }
+
+    private static String withoutIndex(Problem problem) {
+        return problem.pointer().replaceAll("/\\d+", "") + " " + problem.message();
     }
 
     /** For people: that there is no such cluster, and which one may be meant. */

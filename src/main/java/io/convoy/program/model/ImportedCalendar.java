@@ -24,17 +24,32 @@ public record ImportedCalendar(
     /** All of a program, by their names. */
     public static List<ImportedCalendar> of(Program program) {
         Stream<String> names = Stream.concat(
-                program.freezes().stream().flatMap(freeze -> freeze.calendar().stream()),
-                program.windows().stream().flatMap(window -> window.calendar().stream()));
+                program.freezes().stream().flatMap(freeze -> findCalendar(freeze).stream()),
+                program.windows().stream().flatMap(window -> findCalendar(window).stream()));
         return names.collect(java.util.stream.Collectors.toCollection(TreeSet::new)).stream()
                 .map(name -> of(program, name))
                 .toList();
     }
 
+    /** The first release did not mark a calendar's freezes. It numbered them from 1 and gave each a time zone. */
+    private static Optional<String> findCalendar(Freeze freeze) {
+        boolean isFirstOfOldImport =
+                freeze.name().matches(".+-1") && freeze.timeZone().isPresent();
+        return freeze.calendar()
+                .or(() -> isFirstOfOldImport
+                        ? Optional.of(freeze.name().substring(0, freeze.name().length() - 2))
+                        : Optional.empty());
+    }
+
+    /** The first release did not mark a calendar's window. It named it after the calendar and listed its spans. */
+    private static Optional<String> findCalendar(Window window) {
+        return window.calendar().or(() -> Optional.of(window.name())
+                .filter(name -> !window.spans().isEmpty()));
+    }
+
     private static ImportedCalendar of(Program program, String name) {
-        Optional<String> wanted = Optional.of(name);
         List<Freeze> freezes = program.freezes().stream()
-                .filter(freeze -> freeze.calendar().equals(wanted))
+                .filter(freeze -> Program.isOf(name, freeze))
                 .toList();
         if (!freezes.isEmpty()) {
             return of(
@@ -44,7 +59,7 @@ public record ImportedCalendar(
                     freezes.stream().map(Freeze::span).toList());
         }
         Window window = program.windows().stream()
-                .filter(one -> one.calendar().equals(wanted))
+                .filter(one -> Program.isOf(name, one))
                 .findFirst()
                 .orElseThrow();
         return of(name, "window", window.select(), window.openings(Instant.EPOCH, Instant.MAX));

@@ -58,7 +58,7 @@ public record Program(
     }
 
     /** Windows that were written before they named their calendar are known by their spans. */
-    private static boolean isOf(String calendar, Window window) {
+    static boolean isOf(String calendar, Window window) {
         return window.calendar()
                 .map(calendar::equals)
                 .orElseGet(
@@ -66,7 +66,7 @@ public record Program(
     }
 
     /** Freezes that were written before they named their calendar are known by their numbers. */
-    private static boolean isOf(String calendar, Freeze freeze) {
+    static boolean isOf(String calendar, Freeze freeze) {
         return freeze.calendar()
                 .map(calendar::equals)
                 .orElseGet(() -> freeze.name().startsWith(calendar + "-")

@@ -99,7 +99,7 @@ public class Programs {
     }
 
     private void refuseNothing(Program program) {
-        List<Problem> problems = Selection.ofNothing(program, rosters.fleet());
+        List<Problem> problems = Selection.listNewlyEmpty(program, store.program(), rosters.fleet());
         if (!problems.isEmpty()) {
             throw Refusal.invalid(
                     "Parts of the program match no cluster; nothing was changed. Correct them, or use allowEmpty=true"

@@ -2,6 +2,7 @@ package io.convoy.wave.today;
 
 import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.Runs;
+import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.plan.review.Plans;
@@ -16,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,12 +30,14 @@ public class Today {
     private final Runs runs;
     private final Plans plans;
     private final Subscribers subscribers;
+    private final ForbiddenSubscribers forbidden;
 
-    Today(WaveReports reports, Runs runs, Plans plans, Subscribers subscribers) {
+    Today(WaveReports reports, Runs runs, Plans plans, Subscribers subscribers, ForbiddenSubscribers forbidden) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
         this.subscribers = subscribers;
+        this.forbidden = forbidden;
     }
 
     /**
@@ -62,6 +66,7 @@ public class Today {
                 .filter(Withheld.class::isInstance)
                 .map(Withheld.class::cast)
                 .toList();
+        Map<String, String> unreadable = forbidden.describeAll();
         List<Matter> matters = Stream.of(
                         runs.active().stream()
                                 .flatMap(run -> ofRuns.of(run, runs.asksPerson(run), runs.findRequest(run)).stream()),
@@ -71,7 +76,10 @@ public class Today {
                                 .flatMap(run -> ofRuns.of(run, false, Optional.empty()).stream()),
                         new PlanMatters(plans.planned(), followers).of(roster, situation),
                         new ProgramMatters(roster, situation, followers).of(withheld),
-                        subscribers.reports().stream().flatMap(report -> ofSubscriber(report).stream()))
+                        subscribers.reports().stream()
+                                .flatMap(report ->
+                                        ofSubscriber(report, Optional.ofNullable(unreadable.get(report.receiver())))
+                                                .stream()))
                 .flatMap(found -> found)
                 .sorted(Comparator.comparing(Matter::heldUp).reversed().thenComparing(Matter::kind))
                 .toList();
@@ -83,16 +91,16 @@ public class Today {
                 matters);
     }
 
-    private static Optional<Matter> ofSubscriber(SubscriberReport report) {
+    private static Optional<Matter> ofSubscriber(SubscriberReport report, Optional<String> unreadable) {
         return Optional.of(report)
-                .filter(one -> one.attempts() > 0)
+                .filter(one -> one.attempts() > 0 || unreadable.isPresent())
                 .map(one -> new Matter(
                         Kind.WEBHOOK,
                         List.of(),
                         Optional.empty(),
                         Optional.empty(),
                         "Repair the receiver " + one.receiver(),
-                        one.backlog() + " messages wait, and the last one failed: " + one.reason(),
+                        unreadable.orElse(one.backlog() + " messages wait, and the last one failed: " + one.reason()),
                         "./convoy get subscribers",
                         one.oldest(),
                         HeldUp.NOTHING));

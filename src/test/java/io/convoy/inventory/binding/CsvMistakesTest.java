@@ -126,7 +126,8 @@ class CsvMistakesTest {
                 """;
 
         assertThat(TestFiles.problems(table, ImportFormat.CSV))
-                .hasSize(4)
+                .hasSize(3)
+                .noneMatch(problem -> problem.contains("Owner"))
                 .allMatch(problem -> problem.contains("did you mean"))
                 .anyMatch(problem -> problem.startsWith("1:11  Unknown column 'Teir': did you mean 'tier'?"));
         String meant = table.replace("Data-", "label:Data-")

@@ -1,0 +1,46 @@
+package io.convoy.hooks.subscriptions;
+
+import io.convoy.hooks.delivery.HookPost;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jboss.logging.Logger;
+
+/** Finds stored subscribers that get no events because the server may not read their secrets, for example after an upgrade. */
+@ApplicationScoped
+public class ForbiddenSubscribers {
+
+    private static final Logger LOG = Logger.getLogger(ForbiddenSubscribers.class);
+
+    private final Subscribers subscribers;
+    private final HookPost post;
+    private final AtomicBoolean isLogged = new AtomicBoolean();
+
+    ForbiddenSubscribers(Subscribers subscribers, HookPost post) {
+        this.subscribers = subscribers;
+        this.post = post;
+    }
+
+    /** Describes the problem and its remedy, by the reference to each such subscriber's URL. */
+    public Map<String, String> describeAll() {
+        Map<String, String> problems = new TreeMap<>();
+        for (HookSubscription subscription : subscribers.subscriptions()) {
+            post.listForbidden(subscription.receiver())
+                    .forEach(reference -> problems.putIfAbsent(
+                            subscription.url().value(),
+                            "Subscriber " + subscription.url() + " gets no events, because this server may not read "
+                                    + reference + ": " + reference.describeAllowance()
+                                    + ", and restart. Its events wait meanwhile"));
+        }
+        return problems;
+    }
+
+    /** Logs them once after the start, as soon as the database answers. */
+    void logOnce() {
+        if (!isLogged.get()) {
+            describeAll().values().forEach(LOG::warn);
+            isLogged.set(true);
+        }
+    }
+}
