@@ -34,6 +34,11 @@ public final class ClientNames {
         return "transactional-id=" + transactionalId;
     }
 
+    /** Producers without idempotence are known only by the topic that they write to. */
+    public static String ofTopic(String topic) {
+        return "topic=" + topic;
+    }
+
     public static boolean isUser(String name) {
         return name.startsWith(USER);
     }

@@ -53,7 +53,7 @@ public final class ClientSurvey {
             ClientFindings findings = new ClientFindings(read(source, software, failures), movesLeaders);
             return movesLeaders
                     ? findings.listWith(source.through(ProducerReader::new)
-                            .findNonIdempotentWrites(clock.instant())
+                            .tryFindNonIdempotentWrites(clock.instant())
                             .withoutCanaryOf(cluster))
                     : findings.list();
         } catch (UnreachableKafkaException e) {

@@ -66,7 +66,7 @@ public final class ProducerReader {
      * Finds partitions with records of the last hour that no idempotent producer has written to in that time. Idempotence requires
      * {@code acks=all}, and brokers record nothing else about the acks of a producer.
      */
-    public NonIdempotentWrites findNonIdempotentWrites(Instant now) {
+    NonIdempotentWrites findNonIdempotentWrites(Instant now) {
         long since = now.minus(RECENT).toEpochMilli();
         Set<String> topics = new TreeSet<>();
         try {
@@ -79,9 +79,18 @@ public final class ProducerReader {
             }
         } catch (UnreachableKafkaException e) {
             return new NonIdempotentWrites(
-                    List.copyOf(topics), findLastingReason(e).or(e::why));
+                    List.copyOf(topics), Optional.of(findLastingReason(e).orElseThrow(() -> e)));
         }
         return new NonIdempotentWrites(List.copyOf(topics), Optional.empty());
+    }
+
+    /** Searches as {@link #findNonIdempotentWrites} does, but reports a temporary failure too instead of throwing it. */
+    public NonIdempotentWrites tryFindNonIdempotentWrites(Instant now) {
+        try {
+            return findNonIdempotentWrites(now);
+        } catch (UnreachableKafkaException e) {
+            return new NonIdempotentWrites(List.of(), e.why());
+        }
     }
 
     private List<TopicPartition> listWrittenSince(List<TopicPartition> partitions, long since) {

@@ -17,7 +17,8 @@ record ClientObservation(String name, Kind kind, String description) {
         NOT_RESTARTED,
         SENDS_REQUESTS,
         SENT_REQUESTS,
-        REJOINED;
+        REJOINED,
+        UNTRACEABLE;
 
         /** Tells whether the observation ends by itself when the client is restarted with the new list. */
         boolean isTransient() {

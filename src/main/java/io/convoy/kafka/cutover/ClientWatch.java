@@ -26,10 +26,16 @@ import java.util.stream.Stream;
  * <p>A client cannot change its list while it runs, so one that has not restarted still has the list that it had. One that restarts
  * with the old list has to send a request to an old broker.
  *
+ * @param untraceableTopics those of producers without idempotence at the first poll, whose restart Convoy cannot see
  * @param requestFailures why the latest poll may have missed requests
  */
 record ClientWatch(
-        Times times, MemberWatch members, ProducerWatch producers, RequestLog requests, List<String> requestFailures) {
+        Times times,
+        MemberWatch members,
+        ProducerWatch producers,
+        List<String> untraceableTopics,
+        RequestLog requests,
+        List<String> requestFailures) {
 
     /** A request counter shows a request for this long. A client whose counter exists already can be missed in a longer pause. */
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
@@ -51,11 +57,12 @@ record ClientWatch(
     }
 
     /** The first sample must include the producers. */
-    static ClientWatch begin(ClientSample sample, Instant now) {
+    static ClientWatch begin(ClientSample sample, List<String> untraceableTopics, Instant now) {
         return new ClientWatch(
                 new Times(now, now, now),
                 MemberWatch.begin(sample.members(), now),
                 ProducerWatch.begin(sample.producers().orElseThrow(), now),
+                untraceableTopics,
                 RequestLog.EMPTY.next(sample.requests(), now),
                 sample.requests().failures());
     }
@@ -64,7 +71,9 @@ record ClientWatch(
     static ClientWatch beginEmpty(Instant now) {
         ProducerSample noProducers = new ProducerSample(List.of(), Optional.empty());
         return begin(
-                new ClientSample(List.of(), Optional.of(noProducers), new RequestSample(Map.of(), List.of())), now);
+                new ClientSample(List.of(), Optional.of(noProducers), new RequestSample(Map.of(), List.of())),
+                List.of(),
+                now);
     }
 
     /** @param waived clients that do not restart the quiet time */
@@ -73,6 +82,7 @@ record ClientWatch(
                 new Times(times.begun(), now, now),
                 members.next(sample.members(), times.polled()),
                 sample.producers().map(found -> producers.next(found, now)).orElse(producers),
+                untraceableTopics,
                 requests.next(sample.requests(), now),
                 sample.requests().failures());
         boolean isQuiet = next.requestFailures.isEmpty()
@@ -83,13 +93,14 @@ record ClientWatch(
                         new Times(times.begun(), quietSince(now), now),
                         next.members,
                         next.producers,
+                        untraceableTopics,
                         next.requests,
                         List.of())
                 : next;
     }
 
     ClientWatch withProducers(ProducerWatch other) {
-        return new ClientWatch(times, members, other, requests, requestFailures);
+        return new ClientWatch(times, members, other, untraceableTopics, requests, requestFailures);
     }
 
     private Instant quietSince(Instant now) {
@@ -123,6 +134,11 @@ record ClientWatch(
                         member.name(),
                         Kind.REJOINED,
                         member.describe() + " has restarted, or has only rejoined its group")));
+        untraceableTopics.forEach(topic -> all.add(new ClientObservation(
+                ClientNames.ofTopic(topic),
+                Kind.UNTRACEABLE,
+                "producers without idempotence write to " + topic
+                        + ", and Convoy cannot see whether they have restarted")));
         all.sort(Comparator.comparing(ClientObservation::kind)
                 .thenComparing(ClientObservation::name)
                 .thenComparing(ClientObservation::description));

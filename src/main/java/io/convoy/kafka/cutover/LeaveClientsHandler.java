@@ -21,8 +21,8 @@ import java.util.Set;
 /**
  * Waits until no client is known to have the old brokers in its bootstrap list.
  *
- * <p>The step ends without an operator only if every client of the first poll has visibly restarted or stopped, no client was ever
- * seen at an old broker, and this has held for the quiet time. Waived clients do not count. An answer ends the step at any time.
+ * <p>The step ends without an operator only if every client of the first poll has visibly restarted or stopped for the quiet time,
+ * no client was ever seen at an old broker, and no producer without idempotence was found. Waived clients do not count. An answer ends the step at any time.
  */
 @Singleton
 public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
@@ -73,7 +73,11 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
                 .orElse(true);
         ClientSample sample = sampler.sample(context.cluster(), step.brokers(), withProducers);
         return earlier.map(watch -> watch.next(sample, waived, context.now()))
-                .orElseGet(() -> ClientWatch.begin(sample, context.now()));
+                .orElseGet(() -> ClientWatch.begin(
+                        sample,
+                        sampler.findNonIdempotentWrites(context.cluster(), context.now())
+                                .topics(),
+                        context.now()));
     }
 
     private static boolean isProducerSampleDue(LeaveClients step, ClientWatch watch, Instant now) {

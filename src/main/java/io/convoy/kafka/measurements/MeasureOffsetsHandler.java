@@ -65,7 +65,7 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
 
     private static List<String> describeAcks(ClusterEndpointAdmin admin, StepContext context) {
         NonIdempotentWrites writes = admin.through(ProducerReader::new)
-                .findNonIdempotentWrites(context.now())
+                .tryFindNonIdempotentWrites(context.now())
                 .withoutCanaryOf(context.cluster());
         List<String> sentences =
                 new ArrayList<>(List.of("Records of producers with acks=1 or acks=0 that were lost when a"

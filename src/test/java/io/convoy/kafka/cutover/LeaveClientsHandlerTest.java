@@ -92,6 +92,19 @@ class LeaveClientsHandlerTest {
     }
 
     @Test
+    void aTopicOfProducersWithoutIdempotenceNeedsAnOperator() {
+        cluster.nonIdempotentTopics.add("clicks");
+
+        Outcome outcome = cluster.pollBeyondQuietTime();
+
+        assertThat(needOf(outcome)).isEqualTo(OperatorRequest.Need.CONFIRMATION);
+        assertThat(listNames(outcome)).containsExactly("client:topic=clicks");
+        cluster.waive(outcome);
+        assertThat(cluster.poll()).isInstanceOf(Outcome.Done.class);
+        assertThat(cluster.checkBeforeRetirement()).isEmpty();
+    }
+
+    @Test
     void aWaivedClientMayKeepSendingRequestsAndIsInTheEvidence() {
         cluster.counters.put("monitoring", true);
         cluster.waive(cluster.poll());

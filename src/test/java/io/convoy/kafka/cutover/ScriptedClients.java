@@ -16,6 +16,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.clients.ClientSample;
 import io.convoy.kafka.clients.ClientSampler;
 import io.convoy.kafka.clients.GroupMember;
+import io.convoy.kafka.clients.NonIdempotentWrites;
 import io.convoy.kafka.clients.ProducerSample;
 import io.convoy.kafka.clients.ProducerTrace;
 import io.convoy.kafka.clients.RequestSample;
@@ -45,6 +46,7 @@ final class ScriptedClients implements ClientSampler {
     final List<GroupMember> members = new ArrayList<>();
     final Map<String, Long> producers = new TreeMap<>();
     final Map<String, Boolean> counters = new TreeMap<>();
+    final List<String> nonIdempotentTopics = new ArrayList<>();
     final List<String> jmxFailures = new ArrayList<>();
     final Set<Integer> liveBrokers = new HashSet<>(Set.of(1, 2, 3, 4, 5, 6));
     Optional<String> producerFailure = Optional.empty();
@@ -74,6 +76,11 @@ final class ScriptedClients implements ClientSampler {
     @Override
     public Set<Integer> listLiveBrokers(Cluster cluster) {
         return liveBrokers;
+    }
+
+    @Override
+    public NonIdempotentWrites findNonIdempotentWrites(Cluster cluster, Instant now) {
+        return new NonIdempotentWrites(nonIdempotentTopics, Optional.empty());
     }
 
     RunNotes notes() {

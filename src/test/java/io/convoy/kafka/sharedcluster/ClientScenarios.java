@@ -90,8 +90,9 @@ final class ClientScenarios implements AutoCloseable {
             undecided = rig.goOn(handler, step, outcome -> outcome instanceof Outcome.Done || awaitsAnswer(outcome));
         }
 
-        System.out.println(undecided);
-        assertThat(listNames(undecided)).as("after the quiet time").contains("client:unconfigured", "client:forgotten");
+        assertThat(listNames(undecided))
+                .as("after the quiet time")
+                .contains("client:unconfigured", "client:forgotten", "client:topic=" + ACKS_1_TOPIC);
         Outcome end = rig.goOn(handler, step, this::waiveUntilDone);
         assertThat(end.toString())
                 .contains("No request of a client was seen at the 3 brokers of dc_old", "except for waived");
@@ -112,7 +113,7 @@ final class ClientScenarios implements AutoCloseable {
         OldClients.write("load-1", Map.of("bootstrap.servers", OLD_SERVERS, "client.id", "nightly-export"));
 
         Outcome first = rig.until(guarded, step, outcome -> true);
-        System.out.println(first);
+
         assertThat(listNames(first)).contains("client:nightly-export").doesNotContain("client:unconfigured");
 
         setUserQuota(1_000_000.0);

@@ -34,7 +34,6 @@ record OffsetScenarios(KafkaRig rig, LabSteps steps) {
         List<String> evidence = rig.complete(
                 new MeasureOffsetsHandler(rig.links()), steps.apply("measure-after", MeasureOffsets.class));
 
-        System.out.println(evidence + "\n" + rig.driver().notes().listMeasurements());
         assertThat(evidence)
                 .anyMatch(line -> line.contains("start offset advanced") && line.endsWith(": load-2"))
                 .noneMatch(line -> line.contains("an end offset went back"));
