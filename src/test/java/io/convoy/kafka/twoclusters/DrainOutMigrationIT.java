@@ -117,6 +117,7 @@ class DrainOutMigrationIT {
     @Test
     @Order(4)
     void nothingGoesOnUntilEveryGroupReadsBoth() {
+        new PairOffsetScenarios(rig, steps).measure("measure-before");
         ReadBothHandler handler = new ReadBothHandler(rig.links());
         ReadBoth step = steps.apply("read-both", ReadBoth.class);
         assertThat(rig.until(handler, step, Outcome.Blocked.class::isInstance))
@@ -187,6 +188,7 @@ class DrainOutMigrationIT {
     @Test
     @Order(8)
     void theSourceIsRetiredWhenItsReadersHaveLeft() {
+        new PairOffsetScenarios(rig, steps).assertEachClusterIsComparedWithItself();
         LeaveGroupsHandler handler = new LeaveGroupsHandler(rig.links());
         LeaveGroups step = steps.apply("leave-dc_from", LeaveGroups.class);
         assertThat(rig.until(handler, step, Outcome.Blocked.class::isInstance).toString())
