@@ -3,6 +3,7 @@ package io.convoy.api;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.hasSize;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.convoy.PostgresForTests;
 import io.convoy.base.ClusterName;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jboss.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @QuarkusTest
 @QuarkusTestResource(PostgresForTests.class)
 class AutomationScriptsTest {
-
-    private static final Logger LOG = Logger.getLogger(AutomationScriptsTest.class);
 
     @Inject
     FakeGuard guard;
@@ -118,10 +116,7 @@ class AutomationScriptsTest {
 
     private void check(String name, String interpreter, List<String> words) throws Exception {
         Path script = Files.writeString(directory.resolve(name), documented(name));
-        if (!isInstalled(interpreter)) {
-            LOG.errorf("NOT TESTED: %s of docs/automation.md, because this machine has no %s", name, interpreter);
-            return;
-        }
+        assumeTrue(isInstalled(interpreter), name + " of docs/automation.md needs " + interpreter);
         assertThat(run(interpreter, script, words)).as(output()).isZero();
         assertThat(seen).content().contains("drop old tables");
         get(permits).then().body("items", hasSize(0));

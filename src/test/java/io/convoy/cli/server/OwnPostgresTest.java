@@ -3,6 +3,7 @@ package io.convoy.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -105,13 +106,8 @@ class OwnPostgresTest {
     @Test
     void anotherUserOfThisMachineFindsNothingToUse() throws Exception {
         Optional<OtherUser> somebody = OtherUser.onThisMachine();
-        if (somebody.isEmpty()) {
-            System.err.println(
-                    "NOT TESTED: what another user of this machine could do. Run the tests as a user who may become"
-                            + " 'nobody' (root, or one with sudo)");
-            return;
-        }
-        OtherUser eve = somebody.get();
+        assumeTrue(somebody.isPresent(), "Run the tests as a user who may become 'nobody' (root, or one with sudo)");
+        OtherUser eve = somebody.orElseThrow();
         // Only the home itself keeps them out.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         String password = Files.readString(home.postgresPassword()).strip().replaceFirst(".*:", "");
