@@ -302,6 +302,21 @@ class AutomationApiTest {
     }
 
     @Test
+    void aPermitIsNotRenewedWhileANodeStreams() {
+        String id = permit("PT10M").then().statusCode(201).extract().path("id");
+        int before = get(path + "/status").path("version");
+        probe.rebuilds(name, 0.1);
+        get(path + "/status?wait=50s&since=" + before).then().body("fullyAvailable", equalTo(false));
+
+        given().contentType(ContentType.JSON)
+                .body("{\"ttl\":\"PT10M\"}")
+                .put(path + "/schema-permits/" + id)
+                .then()
+                .statusCode(423)
+                .body("detail", containsString("REBUILDING"));
+    }
+
+    @Test
     void aPermitAskedForWronglySaysWhatIsWrong() {
         permit("PT2H").then().statusCode(422).body("problems[0].pointer", equalTo("/ttl"));
         permit("soon").then().statusCode(422).body("problems[0].message", containsString("PT30S or 30s"));

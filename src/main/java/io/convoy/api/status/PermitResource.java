@@ -76,7 +76,7 @@ class PermitResource {
     @POST
     @Needs(Permission.PERMIT_TAKE)
     @Operation(
-            summary = "Ask for a permit to drop, truncate or alter tables",
+            summary = "Ask for a permit to create, drop, truncate or alter tables, or to change roles",
             description =
                     "Until you return the permit or it expires, no migration starts anything that a schema change could"
                             + " break. The same Idempotency-Key returns the same permit.")
@@ -125,13 +125,21 @@ class PermitResource {
     @Operation(summary = "Renew an open permit: it now expires after ttl")
     @APIResponse(responseCode = "200", description = "A PermitBody")
     @APIResponse(responseCode = "409", description = "It has expired or was returned")
-    @APIResponse(responseCode = "423", description = "A schema freeze waits for this permit, so it cannot be renewed")
+    @APIResponse(
+            responseCode = "423",
+            description = "Schema changes are not allowed now. The permit keeps its end time")
     public PermitBody renew(
             @PathParam("name") String name, @PathParam("id") String id, @Nullable PermitRequest request) {
         PermitRequest asked = request == null ? new PermitRequest(null, null) : request;
-        ClusterName cluster = clusters.named(name).cluster().name();
-        refuseOthers(cluster, parse(id));
-        return PermitBody.of(permits.renew(cluster, parse(id), asked.timeToLive(), caller.actor()));
+        Cluster cluster = clusters.named(name).cluster();
+        UUID permit = parse(id);
+        refuseOthers(cluster.name(), permit);
+        SchemaPermits.checkTimeToLive(asked.timeToLive());
+        // An unknown or expired permit gets its own answer, whatever the nodes are doing.
+        if (permits.open(cluster.name()).stream().anyMatch(open -> open.id().equals(permit))) {
+            refuseWhileNotAllowed(cluster);
+        }
+        return PermitBody.of(permits.renew(cluster.name(), permit, asked.timeToLive(), caller.actor()));
     }
 
     @DELETE

@@ -7,27 +7,54 @@ import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.link.UnreachableException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.management.ObjectName;
 
 /**
  * What a node itself says within a moment.
  *
  * @param mode Cassandra's OperationMode; empty where JMX is silent
  * @param streams those that run now, on either side
+ * @param streamsFailure why the streams are unknown
+ * @param movements addresses of the nodes that this one sees joining, leaving or moving
  * @param silence why JMX is silent
  */
-public record NodePulse(String mode, String schemaVersion, List<StreamPlan> streams, String silence) {
+public record NodePulse(
+        String mode,
+        String schemaVersion,
+        List<StreamPlan> streams,
+        Optional<String> streamsFailure,
+        Set<String> movements,
+        String silence) {
+
+    private static final ObjectName STREAM_MANAGER = StorageService.bean("org.apache.cassandra.net:type=StreamManager");
 
     public NodePulse {
         streams = List.copyOf(streams);
+        movements = Set.copyOf(movements);
     }
 
     public static NodePulse silent(String why) {
-        return new NodePulse("", "", List.of(), why);
+        return new NodePulse("", "", List.of(), Optional.empty(), Set.of(), why);
     }
 
     public static NodePulse of(String address, ClusterConnections link) {
         StorageService jmx = link.jmx(address);
-        return new NodePulse(jmx.operationMode(), jmx.schemaVersion(), running(address, link), "");
+        String mode = jmx.operationMode();
+        List<StreamPlan> streams = List.of();
+        Optional<String> failure = Optional.empty();
+        try {
+            streams = new NodeViews(link.cql(address))
+                    .streams().stream().filter(StreamPlan::isRunning).toList();
+        } catch (UnreachableException e) {
+            // This includes a new node that refuses logins because its datacenter has no replica of system_auth yet.
+            failure = Optional.of(String.valueOf(e.getMessage()));
+        } catch (NodeRefusedException e) {
+            // No version before 4.1 has the view.
+            failure = isIdleByJmx(address, link) ? Optional.empty() : Optional.of(e.objection());
+        }
+        return new NodePulse(mode, jmx.schemaVersion(), streams, failure, jmx.movements(), "");
     }
 
     public boolean isSilent() {
@@ -39,13 +66,13 @@ public record NodePulse(String mode, String schemaVersion, List<StreamPlan> stre
         return isSilent() && silence.contains("refused");
     }
 
-    // A node whose datacenter has no replica of system_auth yet lets nobody in, and no version before 4.1 has the view.
-    private static List<StreamPlan> running(String address, ClusterConnections link) {
+    private static boolean isIdleByJmx(String address, ClusterConnections link) {
         try {
-            return new NodeViews(link.cql(address))
-                    .streams().stream().filter(StreamPlan::isRunning).toList();
+            return link.jmxNode(address)
+                    .ask(beans -> beans.getAttribute(STREAM_MANAGER, "CurrentStreams") instanceof Set<?> streams
+                            && streams.isEmpty());
         } catch (UnreachableException | NodeRefusedException e) {
-            return List.of();
+            return false;
         }
     }
 }

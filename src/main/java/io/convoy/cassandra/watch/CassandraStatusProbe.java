@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Looks at every node of a Cassandra cluster at the same time: those in its ring, and those that only the inventory has. */
+/** Checks every node of a Cassandra cluster at the same time: those in its ring, those that are joining it, and those that only the inventory has. */
 @Singleton
 public final class CassandraStatusProbe implements StatusProbe {
 
@@ -55,11 +55,14 @@ public final class CassandraStatusProbe implements StatusProbe {
                         doubtful, address -> new NodeViews(link.cql(address)).now(), links.threads())
                 .given()
                 .keySet();
+        Set<String> moving = pulses.given().values().stream()
+                .flatMap(pulse -> pulse.movements().stream())
+                .collect(Collectors.toSet());
         List<ObservedNode> nodes = new ArrayList<>();
         for (Peer peer : ring.peers()) {
             String address = peer.address();
-            NodeDiagnosis diagnosis =
-                    new NodeDiagnosis(peer, known.name(address), gossip.live().contains(address));
+            NodeDiagnosis diagnosis = new NodeDiagnosis(
+                    peer, known.name(address), gossip.live().contains(address), moving.contains(address));
             NodePulse pulse = pulse(address, pulses);
             boolean servesCql = serving.contains(address);
             nodes.add(
@@ -67,7 +70,9 @@ public final class CassandraStatusProbe implements StatusProbe {
                             ? diagnosis.observeWithoutJmx(pulse, servesCql)
                             : diagnosis.observe(pulse, schemaVersion));
         }
-        known.outside(ring).forEach(place -> nodes.add(place.observe(pulses)));
+        known.including(moving)
+                .outside(ring)
+                .forEach(place -> nodes.add(place.observe(pulses, moving.contains(place.address()))));
         return nodes;
     }
 

@@ -8,9 +8,11 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Node;
 import io.convoy.nodestatus.Lifecycle;
 import io.convoy.nodestatus.ObservedNode;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,9 +22,24 @@ record KnownNodes(Map<String, Place> byAddress) {
     /** One such node. */
     record Place(String name, String address, String datacenter, String rack, boolean planned) {
 
-        /** For a node that is no member of the ring. */
-        ObservedNode observe(NodeAnswers<NodePulse> pulses) {
+        /**
+         * For a node that is no member of the ring.
+         *
+         * @param isMoving whether a member sees it joining, leaving or moving
+         */
+        ObservedNode observe(NodeAnswers<NodePulse> pulses, boolean isMoving) {
             Optional<NodePulse> pulse = Optional.ofNullable(pulses.given().get(address));
+            if (isMoving && pulse.isEmpty()) {
+                return new ObservedNode(
+                        name,
+                        address,
+                        datacenter,
+                        rack,
+                        Lifecycle.JOINING,
+                        Optional.empty(),
+                        false,
+                        "its peers see it bootstrapping or replacing a node");
+            }
             String reason = pulse.map(alive -> "is " + alive.mode() + " and not a member of the ring")
                     .orElse(planned ? "is planned" : "is not a member of the ring and does not answer");
             return new ObservedNode(name, address, datacenter, rack, lifecycle(pulse), Optional.empty(), false, reason);
@@ -48,6 +65,13 @@ record KnownNodes(Map<String, Place> byAddress) {
                 .flatMap(target -> places(cluster, target.datacenter(), true));
         return new KnownNodes(Stream.concat(present, planned)
                 .collect(Collectors.toMap(Place::address, place -> place, (first, second) -> first)));
+    }
+
+    /** Adds the addresses that the inventory lacks. */
+    KnownNodes including(Set<String> others) {
+        Map<String, Place> all = new HashMap<>(byAddress);
+        others.forEach(address -> all.putIfAbsent(address, new Place(address, address, "unknown", "unknown", false)));
+        return new KnownNodes(all);
     }
 
     List<String> addresses() {

@@ -17,8 +17,9 @@ import java.util.OptionalLong;
  * From what is known of a member of the ring to its place in a node's life. Pure.
  *
  * @param live as the failure detector of the others has it
+ * @param isMoving whether any node sees it joining, leaving or moving
  */
-record NodeDiagnosis(Peer peer, String name, boolean live) {
+record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
 
     ObservedNode observe(NodePulse pulse, String commonSchemaVersion) {
         Lifecycle lifecycle = lifecycle(pulse);
@@ -80,7 +81,11 @@ record NodeDiagnosis(Peer peer, String name, boolean live) {
         if (!pulse.schemaVersion().equals(commonSchemaVersion)) {
             return "holds schema version " + pulse.schemaVersion() + ", most other nodes hold " + commonSchemaVersion;
         }
-        return pulse.streams().stream().findFirst().map(NodeDiagnosis::words).orElse("");
+        return pulse.streams().stream()
+                .findFirst()
+                .map(NodeDiagnosis::words)
+                .or(() -> pulse.streamsFailure().map(why -> "may be streaming; its streams cannot be read: " + why))
+                .orElse(isMoving ? "its peers see it joining, leaving or moving" : "");
     }
 
     private String silence() {

@@ -100,6 +100,13 @@ public class SchemaPermits {
         }
     }
 
+    /** Like {@link #open}, but waits for grants in progress. A caller that has ruled out new permits therefore misses none. */
+    @Transactional(TxType.REQUIRES_NEW)
+    public List<Permit> listOpenAfterPendingGrants(ClusterName cluster) {
+        lock.book(cluster);
+        return permits.open(cluster, now());
+    }
+
     /** Permits that are neither given back nor expired, the oldest first. */
     @Transactional(TxType.REQUIRES_NEW)
     public List<Permit> open(ClusterName cluster) {
@@ -146,7 +153,7 @@ public class SchemaPermits {
         checkPurpose(purpose);
     }
 
-    private static void checkTimeToLive(Duration timeToLive) {
+    public static void checkTimeToLive(Duration timeToLive) {
         if (timeToLive.compareTo(SHORTEST) < 0 || timeToLive.compareTo(LONGEST) > 0) {
             throw Refusal.invalidAt(
                     "/ttl",

@@ -11,6 +11,7 @@ import io.convoy.nodestatus.ObservedNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class NodeDiagnosisTest {
 
     @Test
     void anIdleNodeIsFullyAvailable() {
-        ObservedNode node = observe(new NodePulse("NORMAL", "v1", List.of(), ""), true);
+        ObservedNode node = observe(pulse("NORMAL", "v1", List.of()), true);
 
         assertThat(node.lifecycle()).isEqualTo(Lifecycle.RUNNING);
         assertThat(node.fullyAvailable()).isTrue();
@@ -30,7 +31,7 @@ class NodeDiagnosisTest {
 
     @Test
     void aNodeThatRebuildsSaysHowFarItIs() {
-        ObservedNode node = observe(new NodePulse("NORMAL", "v1", List.of(stream(false, 25, 100)), ""), true);
+        ObservedNode node = observe(pulse("NORMAL", "v1", List.of(stream(false, 25, 100))), true);
 
         assertThat(node.lifecycle()).isEqualTo(Lifecycle.REBUILDING);
         assertThat(node.fullyAvailable()).isFalse();
@@ -42,7 +43,7 @@ class NodeDiagnosisTest {
 
     @Test
     void aNodeThatServesAStreamRunsButIsNotFullyAvailable() {
-        ObservedNode node = observe(new NodePulse("NORMAL", "v1", List.of(stream(true, 25, 100)), ""), true);
+        ObservedNode node = observe(pulse("NORMAL", "v1", List.of(stream(true, 25, 100))), true);
 
         assertThat(node.lifecycle()).isEqualTo(Lifecycle.RUNNING);
         assertThat(node.fullyAvailable()).isFalse();
@@ -51,7 +52,7 @@ class NodeDiagnosisTest {
 
     @Test
     void anotherSchemaVersionIsAReason() {
-        ObservedNode node = observe(new NodePulse("NORMAL", "v2", List.of(), ""), true);
+        ObservedNode node = observe(pulse("NORMAL", "v2", List.of()), true);
 
         assertThat(node.fullyAvailable()).isFalse();
         assertThat(node.reason()).contains("v2").contains("v1");
@@ -67,15 +68,34 @@ class NodeDiagnosisTest {
 
     @Test
     void modesThatEndInFailureAreFailures() {
-        assertThat(observe(new NodePulse("DECOMMISSION_FAILED", "v1", List.of(), ""), true)
-                        .lifecycle())
+        assertThat(observe(pulse("DECOMMISSION_FAILED", "v1", List.of()), true).lifecycle())
                 .isEqualTo(Lifecycle.FAILED);
-        assertThat(observe(new NodePulse("LEAVING", "v1", List.of(), ""), true).lifecycle())
-                .isEqualTo(Lifecycle.LEAVING);
+        assertThat(observe(pulse("LEAVING", "v1", List.of()), true).lifecycle()).isEqualTo(Lifecycle.LEAVING);
+    }
+
+    @Test
+    void aNodeWhoseStreamsCannotBeReadIsNotAvailable() {
+        ObservedNode node = observe(
+                new NodePulse("NORMAL", "v1", List.of(), Optional.of("CQL gave no answer"), Set.of(), ""), true);
+
+        assertThat(node.fullyAvailable()).isFalse();
+        assertThat(node.reason()).contains("streams cannot be read", "CQL gave no answer");
+    }
+
+    @Test
+    void aNodeThatItsPeersSeeMovingIsNotAvailable() {
+        ObservedNode node =
+                new NodeDiagnosis(PEER, "orders-1", true, true).observe(pulse("MOVING", "v1", List.of()), "v1");
+
+        assertThat(node.fullyAvailable()).isFalse();
     }
 
     private static ObservedNode observe(NodePulse pulse, boolean live) {
-        return new NodeDiagnosis(PEER, "orders-1", live).observe(pulse, "v1");
+        return new NodeDiagnosis(PEER, "orders-1", live, false).observe(pulse, "v1");
+    }
+
+    private static NodePulse pulse(String mode, String schemaVersion, List<StreamPlan> streams) {
+        return new NodePulse(mode, schemaVersion, streams, Optional.empty(), Set.of(), "");
     }
 
     private static StreamPlan stream(boolean follower, long received, long toReceive) {
