@@ -40,7 +40,7 @@ final class Rooms {
             execution.dispatch        turns engine
             execution.watch           run store turns
             execution.latency         run store
-            execution.steps           run store
+            execution.steps           run guard store
             identity.roles
             identity.tokens           roles
             program.selection

@@ -18,6 +18,7 @@ final class CommandGroups implements IHelpSectionRenderer {
                     "To see the state",
                     List.of("today", "open", "status", "explain", "forecast", "get", "events", "evidence", "audit")),
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "diff")),
+            Map.entry("Schema changes", List.of("freeze", "unfreeze")),
             Map.entry("New nodes", List.of("orders", "provisioner")),
             Map.entry("The program", List.of("program", "wave", "calendar", "hold", "release", "skip")),
             Map.entry(

@@ -13,7 +13,12 @@ public final class SteeringCommands {
     public static void addTo(CommandLine convoy) {
         List.of(new TodayCommand(), new OpenCommand(), new WaveCommand(), new ApprovalCommand(), new CalendarCommand())
                 .forEach(convoy::addSubcommand);
-        Stream.of(new RunCommands(), new OverrideCommands(), new HoldCommands(), new ChoiceCommands())
+        Stream.of(
+                        new RunCommands(),
+                        new OverrideCommands(),
+                        new HoldCommands(),
+                        new FreezeCommands(),
+                        new ChoiceCommands())
                 .map(CommandLine::new)
                 .flatMap(group -> group.getSubcommands().entrySet().stream())
                 .forEach(command -> convoy.addSubcommand(command.getKey(), command.getValue()));

@@ -35,12 +35,14 @@ class FreezeKeeper {
             releaseOrphan(cluster, freeze);
         } else if (freeze.state() == FreezeState.ENFORCED) {
             lock.nodesIfFree(cluster.name(), () -> keep(cluster));
+        } else if (freeze.state() == FreezeState.REQUESTED && owner.isPastFreezeStep(freeze.run())) {
+            freezes.enforce(cluster, freeze.run());
         }
     }
 
     private void releaseOrphan(Cluster cluster, SchemaFreeze freeze) {
         FreezeProgress progress = freezes.release(
-                cluster, freeze.run(), "its run has ended or no longer exists, but the freeze remained");
+                cluster, freeze.run(), "its run has ended or has passed the step that releases the freeze");
         if (progress.isReached()) {
             LOG.infof("Released the schema freeze of cluster %s, left behind by run %s", cluster.name(), freeze.run());
         } else {
@@ -66,10 +68,7 @@ class FreezeKeeper {
     }
 
     private static List<String> loose(List<NodeGuard> seen) {
-        return seen.stream()
-                .filter(node -> !node.enforced() && node.unreachable().isEmpty())
-                .map(NodeGuard::node)
-                .toList();
+        return seen.stream().filter(NodeGuard::allowsDrops).map(NodeGuard::node).toList();
     }
 
     private void report(ClusterName cluster, SchemaFreeze freeze, List<String> loose, List<String> stillLoose) {
@@ -90,7 +89,7 @@ class FreezeKeeper {
     }
 
     private Restoration settle(Cluster cluster) {
-        if (book.of(cluster.name()).isPresent()) {
+        if (book.of(cluster.name()).isPresent() || book.hasOperatorFreeze(cluster.name())) {
             return Restoration.NOTHING;
         }
         Restoration restoration = nodes.settle(cluster);

@@ -8,6 +8,7 @@ import io.convoy.base.RunId;
 import io.convoy.hooks.permits.ClusterLock;
 import io.convoy.hooks.permits.FreezeState;
 import io.convoy.hooks.permits.FreezeStore;
+import io.convoy.hooks.permits.OperatorFreezeStore;
 import io.convoy.hooks.permits.SchemaFreeze;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -26,13 +27,21 @@ import java.util.TreeMap;
 class FreezeLedger {
 
     private final FreezeStore freezes;
+    private final OperatorFreezeStore operatorFreezes;
     private final OriginalStore originals;
     private final ClusterLock lock;
     private final AuditLog audit;
     private final Clock clock;
 
-    FreezeLedger(FreezeStore freezes, OriginalStore originals, ClusterLock lock, AuditLog audit, Clock clock) {
+    FreezeLedger(
+            FreezeStore freezes,
+            OperatorFreezeStore operatorFreezes,
+            OriginalStore originals,
+            ClusterLock lock,
+            AuditLog audit,
+            Clock clock) {
         this.freezes = freezes;
+        this.operatorFreezes = operatorFreezes;
         this.originals = originals;
         this.lock = lock;
         this.audit = audit;
@@ -47,6 +56,11 @@ class FreezeLedger {
     @Transactional(TxType.REQUIRES_NEW)
     List<SchemaFreeze> all() {
         return freezes.all();
+    }
+
+    @Transactional(TxType.REQUIRES_NEW)
+    boolean hasOperatorFreeze(ClusterName cluster) {
+        return operatorFreezes.of(cluster).isPresent();
     }
 
     /** From the return of this call on, no permit is granted or renewed. */
@@ -104,6 +118,18 @@ class FreezeLedger {
         freezes.remove(required(cluster, run));
         originals.forgetAllBut(cluster, unreachable);
         record("schema-freeze.released", cluster, run, Map.of("why", why, "notReached", List.copyOf(unreachable)));
+    }
+
+    /** Ends the run's freeze but keeps the nodes' original settings, which the end of the operator's freeze restores. */
+    @Transactional(TxType.REQUIRES_NEW)
+    void handOverToOperator(ClusterName cluster, RunId run, String why) {
+        lock.book(cluster);
+        freezes.remove(required(cluster, run));
+        record(
+                "schema-freeze.released",
+                cluster,
+                run,
+                Map.of("why", why + "; an operator's freeze remains", "notReached", List.of()));
     }
 
     /** Forgets what nodes that no freeze binds any more were like, but for those that still cannot be reached. */

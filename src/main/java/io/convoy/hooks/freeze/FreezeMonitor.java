@@ -8,6 +8,8 @@ import io.convoy.inventory.store.InventoryStore;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
@@ -20,6 +22,8 @@ class FreezeMonitor {
     private final FreezeLedger book;
     private final OriginalStore originals;
     private final FreezeKeeper keeper;
+    private final OperatorFreezeLedger operatorLedger;
+    private final OperatorFreezes operatorFreezes;
     private final InventoryStore inventory;
     private final KeyedTasks<ClusterName> tasks;
 
@@ -27,11 +31,15 @@ class FreezeMonitor {
             FreezeLedger book,
             OriginalStore originals,
             FreezeKeeper keeper,
+            OperatorFreezeLedger operatorLedger,
+            OperatorFreezes operatorFreezes,
             InventoryStore inventory,
             BackgroundWork background) {
         this.book = book;
         this.originals = originals;
         this.keeper = keeper;
+        this.operatorLedger = operatorLedger;
+        this.operatorFreezes = operatorFreezes;
         this.inventory = inventory;
         this.tasks = background.tasks("Checking the schema freeze of");
     }
@@ -41,7 +49,13 @@ class FreezeMonitor {
             every = "{convoy.hooks.monitor-every:3s}",
             concurrentExecution = ConcurrentExecution.SKIP)
     void tendFreezes() {
-        book.all().forEach(freeze -> inBackground(freeze.cluster(), cluster -> keeper.tend(cluster, freeze)));
+        // A cluster gets one task at a time, so the work for both kinds of freeze is joined.
+        Map<ClusterName, Consumer<Cluster>> work = new LinkedHashMap<>();
+        operatorLedger.listClusters().forEach(name -> work.put(name, operatorFreezes::tend));
+        book.all()
+                .forEach(freeze ->
+                        work.merge(freeze.cluster(), cluster -> keeper.tend(cluster, freeze), Consumer::andThen));
+        work.forEach(this::inBackground);
     }
 
     @Scheduled(

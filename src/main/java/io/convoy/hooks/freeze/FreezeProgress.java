@@ -100,6 +100,19 @@ public sealed interface FreezeProgress {
         }
     }
 
+    /** The run's freeze is over, but the nodes keep refusing drops for an operator's freeze. */
+    record HandedOver() implements FreezeProgress {
+        @Override
+        public boolean isReached() {
+            return true;
+        }
+
+        @Override
+        public String describe() {
+            return "The run's freeze has ended. The nodes get their original settings again when the operator's freeze ends";
+        }
+    }
+
     private static String named(List<NodeGuard> nodes) {
         return nodes.stream()
                 .map(node -> node.unreachable()

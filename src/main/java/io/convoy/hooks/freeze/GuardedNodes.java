@@ -1,5 +1,6 @@
 package io.convoy.hooks.freeze;
 
+import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
 import io.convoy.hooks.freeze.NodeGuard.Setting;
 import io.convoy.inventory.model.Cluster;
@@ -17,6 +18,14 @@ class GuardedNodes {
     GuardedNodes(@All List<SchemaGuard> guards, OriginalStore originals) {
         this.guards = guards;
         this.originals = originals;
+    }
+
+    List<Setting> listOriginals(ClusterName cluster) {
+        return originals.of(cluster);
+    }
+
+    boolean canGuard(Cluster cluster) {
+        return guards.stream().anyMatch(guard -> guard.guards(cluster));
     }
 
     List<NodeGuard> look(Cluster cluster) {

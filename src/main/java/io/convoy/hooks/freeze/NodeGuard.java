@@ -16,6 +16,11 @@ public record NodeGuard(String node, boolean enforced, List<Setting> settings, O
         settings = List.copyOf(settings);
     }
 
+    /** Whether the node answered and does not refuse drops. */
+    boolean allowsDrops() {
+        return !enforced && unreachable.isEmpty();
+    }
+
     /** One guardrail of one node, for example {@code DropTruncateTableEnabled=true}. */
     public record Setting(String node, String name, String value) {}
 }

@@ -51,6 +51,7 @@ class OriginalStore implements PanacheRepositoryBase<OriginalRow, OriginalRow.Ke
         return getEntityManager().createQuery("""
                         select distinct o.cluster from OriginalRow o
                         where o.cluster not in (select f.cluster from FreezeRow f)
+                          and o.cluster not in (select f.cluster from OperatorFreezeRow f)
                         order by o.cluster
                         """, String.class).getResultList().stream()
                 .map(ClusterName::new)

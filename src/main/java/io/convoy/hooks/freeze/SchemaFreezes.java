@@ -70,6 +70,11 @@ public class SchemaFreezes {
         return book.of(cluster);
     }
 
+    /** Returns the guardrails that the nodes had before a freeze changed them; empty if none has. */
+    public List<NodeGuard.Setting> listOriginals(ClusterName cluster) {
+        return nodes.listOriginals(cluster);
+    }
+
     /** All freezes that stand, by cluster. */
     public List<SchemaFreeze> standing() {
         return book.all();
@@ -96,7 +101,7 @@ public class SchemaFreezes {
         return new Enforced(bound);
     }
 
-    /** Ends the run's freeze: {@link Released}, also where there was none, or {@link NotReleased}. */
+    /** Ends the run's freeze: {@link Released}, also where there was none, {@link FreezeProgress.HandedOver} or {@link NotReleased}. */
     public FreezeProgress release(Cluster cluster, RunId run) {
         return release(cluster, run, "released by its run");
     }
@@ -111,6 +116,10 @@ public class SchemaFreezes {
     private FreezeProgress releaseAlone(Cluster cluster, RunId run, String why) {
         if (!book.beginRelease(cluster.name(), run)) {
             return new Released(List.of());
+        }
+        if (book.hasOperatorFreeze(cluster.name())) {
+            book.handOverToOperator(cluster.name(), run, why);
+            return new FreezeProgress.HandedOver();
         }
         Restoration restoration = nodes.restore(cluster);
         if (!restoration.unrestored().isEmpty()) {

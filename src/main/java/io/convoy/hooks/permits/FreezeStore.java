@@ -16,7 +16,13 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRows {
 
-    private static final String STAMPS = "select cluster, run, state, version from FreezeRow";
+    /** One query covers operators' freezes too, because it runs up to fifty times a second. */
+    private static final String STAMPS = """
+            select cluster, concat(run, '/', state, '/', version) from schema_freeze
+            union all
+            select cluster, concat(set_at, '/', ends_at) from operator_freeze
+            order by 2
+            """;
 
     private final Event<PermissionChanged> changes;
 
@@ -34,11 +40,11 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
 
     /** For each frozen cluster a text that is another one whenever its freeze is. */
     Map<ClusterName, String> stamps() {
-        return getEntityManager()
-                .createQuery(STAMPS, Object[].class)
-                .getResultStream()
+        List<?> rows = getEntityManager().createNativeQuery(STAMPS).getResultList();
+        return rows.stream()
+                .map(Object[].class::cast)
                 .collect(Collectors.toMap(
-                        row -> new ClusterName((String) row[0]), row -> row[1] + "/" + row[2] + "/" + row[3]));
+                        row -> new ClusterName((String) row[0]), row -> (String) row[1], String::concat));
     }
 
     @Override

@@ -6,34 +6,51 @@ import io.convoy.hooks.delivery.HooksConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Says whether a freeze stands against schema changes. What the nodes are doing is for {@code nodestatus} to add. */
+/** Says whether a freeze or a run rules out schema changes. {@code nodestatus} adds what the nodes are doing. */
 @ApplicationScoped
 public class SchemaPermissions {
 
     private final FreezeStore freezes;
+    private final OperatorFreezeStore operatorFreezes;
+    private final RunRestrictions runs;
     private final HooksConfig config;
 
-    SchemaPermissions(FreezeStore freezes, HooksConfig config) {
+    SchemaPermissions(
+            FreezeStore freezes, OperatorFreezeStore operatorFreezes, RunRestrictions runs, HooksConfig config) {
         this.freezes = freezes;
+        this.operatorFreezes = operatorFreezes;
+        this.runs = runs;
         this.config = config;
     }
 
     @Transactional
     public SchemaPermission of(ClusterName cluster) {
-        return freezes.of(cluster).map(this::refusal).orElse(SchemaPermission.ALLOWED);
+        Optional<String> byRun =
+                freezes.of(cluster).map(SchemaPermissions::describe).or(() -> runs.findReason(cluster));
+        Optional<String> byOperator = operatorFreezes.of(cluster).map(SchemaPermissions::describe);
+        String reasons = Stream.concat(byRun.stream(), byOperator.stream()).collect(Collectors.joining(". "));
+        return reasons.isEmpty() ? SchemaPermission.ALLOWED : SchemaPermission.refused(reasons, config.retryAfter());
     }
 
-    /** For each frozen cluster a text that is another one whenever {@link #of} may answer otherwise. */
+    /**
+     * Returns a token for each frozen cluster that changes whenever its freezes do. {@link RunRestrictions} are left out: they reach
+     * cached statuses with the next check of the nodes.
+     */
     @Transactional
     public Map<ClusterName, String> stamps() {
         return freezes.stamps();
     }
 
-    private SchemaPermission refusal(SchemaFreeze freeze) {
-        return SchemaPermission.refused(
-                "Schema changes are frozen since " + DurationWords.moment(freeze.requestedAt()) + ": "
-                        + freeze.reason(),
-                config.retryAfter());
+    private static String describe(SchemaFreeze freeze) {
+        return "Schema changes are frozen since " + DurationWords.moment(freeze.requestedAt()) + ": " + freeze.reason();
+    }
+
+    private static String describe(OperatorFreeze freeze) {
+        return "An operator has frozen schema changes until " + DurationWords.moment(freeze.until()) + ": "
+                + freeze.reason();
     }
 }

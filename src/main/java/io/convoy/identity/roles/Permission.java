@@ -6,6 +6,7 @@ public enum Permission {
     STATUS_READ("status.read", "see what nodes are doing, and whether schemas may be changed"),
     PERMIT_TAKE("permit.take", "take permits for schema changes, renew them and return them"),
     PERMIT_MANAGE("permit.manage", "renew and return the permits of others"),
+    SCHEMA_FREEZE("schema.freeze", "freeze a cluster's schema for a limited time, and lift that freeze"),
     FLEET_READ("fleet.read", "see clusters, plans, the program, waves, runs, holds and forecasts"),
     CALENDAR_READ("calendar.read", "see windows, freezes and when clusters are expected to move"),
     INVENTORY_IMPORT("inventory.import", "import inventory files"),

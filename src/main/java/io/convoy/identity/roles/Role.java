@@ -16,6 +16,7 @@ import static io.convoy.identity.roles.Permission.PLAN_APPROVE;
 import static io.convoy.identity.roles.Permission.PLAN_COMMENT;
 import static io.convoy.identity.roles.Permission.PLAN_MAKE;
 import static io.convoy.identity.roles.Permission.PROGRAM_WRITE;
+import static io.convoy.identity.roles.Permission.SCHEMA_FREEZE;
 import static io.convoy.identity.roles.Permission.STATUS_READ;
 import static io.convoy.identity.roles.Permission.TOKEN_READ;
 
@@ -35,6 +36,7 @@ public enum Role {
             STATUS_READ,
             PERMIT_TAKE,
             PERMIT_MANAGE,
+            SCHEMA_FREEZE,
             FLEET_READ,
             CALENDAR_READ,
             PLAN_COMMENT,
@@ -50,6 +52,7 @@ public enum Role {
             STATUS_READ,
             PERMIT_TAKE,
             PERMIT_MANAGE,
+            SCHEMA_FREEZE,
             FLEET_READ,
             CALENDAR_READ,
             MOVE_STOP,

@@ -2,6 +2,7 @@ package io.convoy.ui.clusters;
 
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.execution.engine.Runs;
+import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.ClusterHistory;
@@ -18,13 +19,21 @@ class ClusterRecords {
 
     private final NodeStatuses statuses;
     private final SchemaPermits permits;
+    private final OperatorFreezes freezes;
     private final Plans plans;
     private final Runs runs;
     private final ClusterHistory history;
 
-    ClusterRecords(NodeStatuses statuses, SchemaPermits permits, Plans plans, Runs runs, ClusterHistory history) {
+    ClusterRecords(
+            NodeStatuses statuses,
+            SchemaPermits permits,
+            OperatorFreezes freezes,
+            Plans plans,
+            Runs runs,
+            ClusterHistory history) {
         this.statuses = statuses;
         this.permits = permits;
+        this.freezes = freezes;
         this.plans = plans;
         this.runs = runs;
         this.history = history;
@@ -37,6 +46,7 @@ class ClusterRecords {
                 why,
                 statuses.lastSeen(cluster),
                 permits.open(cluster.name()),
+                freezes.find(cluster.name()),
                 plans.revisions(cluster.name()),
                 plans.approval(cluster.name()),
                 runs.of(cluster.name()),

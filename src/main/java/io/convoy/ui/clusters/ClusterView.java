@@ -2,8 +2,10 @@ package io.convoy.ui.clusters;
 
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.execution.run.Run;
+import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Kind;
 import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.plan.review.Approval;
@@ -29,6 +31,7 @@ record ClusterView(
         Explanation why,
         ClusterStatus status,
         List<Permit> permits,
+        Optional<OperatorFreeze> operatorFreeze,
         List<PlanRevision> plans,
         Optional<Approval> approval,
         List<Run> runs,
@@ -48,6 +51,14 @@ record ClusterView(
     /** Empty where nobody has said. */
     public String size() {
         return cluster.dataSize() == null ? "" : PageView.sizeWords(cluster.dataSize());
+    }
+
+    public @Nullable OperatorFreeze freeze() {
+        return operatorFreeze.orElse(null);
+    }
+
+    public boolean canBeFrozen() {
+        return cluster.kind().equals(Kind.CASSANDRA.word());
     }
 
     public Topology topology() {

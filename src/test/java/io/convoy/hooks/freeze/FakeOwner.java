@@ -15,8 +15,19 @@ public class FakeOwner implements FreezeOwner {
 
     private final Set<RunId> forgotten = ConcurrentHashMap.newKeySet();
 
+    private final Set<RunId> overridden = ConcurrentHashMap.newKeySet();
+
     public void forgets(RunId run) {
         forgotten.add(run);
+    }
+
+    public void overridesFreezeStep(RunId run) {
+        overridden.add(run);
+    }
+
+    @Override
+    public boolean isPastFreezeStep(RunId run) {
+        return overridden.contains(run);
     }
 
     public void runs(RunId run) {

@@ -14,6 +14,7 @@ import io.convoy.hooks.freeze.FreezeProgress.Enforced;
 import io.convoy.hooks.freeze.FreezeProgress.NotEnforced;
 import io.convoy.hooks.freeze.FreezeProgress.Released;
 import io.convoy.hooks.freeze.FreezeProgress.WaitingForPermits;
+import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.hooks.permits.SchemaPermission;
 import io.convoy.hooks.permits.SchemaPermissions;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 class SchemaFreezeTest {
 
     private static final Actor JOB = new Actor("nightly-load");
+    private static final Actor OPERATOR = new Actor("ann");
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Inject
@@ -55,6 +57,9 @@ class SchemaFreezeTest {
 
     @Inject
     FreezeKeeper keeper;
+
+    @Inject
+    OperatorFreezes operatorFreezes;
 
     @Inject
     OriginalStore originals;
@@ -87,6 +92,7 @@ class SchemaFreezeTest {
         guard.up("10.0.0.2");
         owner.runs(run);
         freezes.release(cluster, run);
+        operatorFreezes.lift(cluster, OPERATOR);
     }
 
     @Test
@@ -215,6 +221,78 @@ class SchemaFreezeTest {
 
         assertThat(freezes.find(name)).isEmpty();
         assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
+    }
+
+    @Test
+    void aFreezeWhoseStepWasOverriddenIsEnforcedOnTheNodesThatAnswer() {
+        guard.down("10.0.0.2");
+        freezes.request(name, run, "rebuild");
+        owner.overridesFreezeStep(run);
+
+        keeper.tend(cluster, freezes.find(name).orElseThrow());
+
+        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("false");
+    }
+
+    @Test
+    void anOperatorsFreezeWaitsForPermitsCoversRestartedNodesAndEndsByItself() {
+        Permit permit = permits.grant(name, MINUTE, "drop staging tables", JOB);
+
+        assertThat(freezeForAnHour().enforcedAt()).isEmpty();
+        assertThat(guard.dropsPass(name)).isTrue();
+        assertThatThrownBy(() -> permits.renew(name, permit.id(), MINUTE, JOB)).hasMessageContaining("disk swap");
+
+        permits.giveBack(name, permit.id(), JOB);
+        operatorFreezes.tend(cluster);
+        assertThat(operatorFreezes.find(name).orElseThrow().enforcedAt()).isPresent();
+        guard.node(name, "10.0.0.1", true);
+        operatorFreezes.tend(cluster);
+        keeper.settleLeftovers(cluster);
+        assertThat(guard.dropsPass(name)).isFalse();
+
+        clock.forward(Duration.ofMinutes(61));
+        assertThat(permissions.of(name).allowed())
+                .as("the nodes still refuse drops")
+                .isFalse();
+        operatorFreezes.tend(cluster);
+        assertOriginalSettings();
+    }
+
+    @Test
+    void anOperatorsFreezeOutlastsARunsFreeze() {
+        freezes.advance(cluster, run, "rebuild");
+        freezeForAnHour();
+        assertThat(permissions.of(name).reason()).contains("rebuild", "disk swap");
+
+        assertThat(freezes.release(cluster, run).isReached()).isTrue();
+        assertThat(guard.dropsPass(name)).isFalse();
+
+        assertThat(operatorFreezes.lift(cluster, OPERATOR)).isTrue();
+        assertOriginalSettings();
+    }
+
+    @Test
+    void aRunsFreezeOutlastsAnOperatorsFreeze() {
+        freezeForAnHour();
+        assertThat(freezes.advance(cluster, run, "rebuild")).isInstanceOf(Enforced.class);
+
+        operatorFreezes.lift(cluster, OPERATOR);
+        assertThat(guard.dropsPass(name)).isFalse();
+        assertThat(permissions.of(name).allowed()).isFalse();
+
+        freezes.release(cluster, run);
+        assertOriginalSettings();
+    }
+
+    private OperatorFreeze freezeForAnHour() {
+        return operatorFreezes.set(cluster, "disk swap", clock.instant().plus(Duration.ofHours(1)), OPERATOR);
+    }
+
+    private void assertOriginalSettings() {
+        assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
+        assertThat(guard.setting(name, "10.0.0.3")).isEqualTo("false");
+        assertThat(permissions.of(name)).isEqualTo(SchemaPermission.ALLOWED);
+        assertThat(originals.of(name)).isEmpty();
     }
 
     @Test

@@ -1,0 +1,113 @@
+package io.convoy.api.status;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.Needs;
+import io.convoy.api.inventory.Clusters;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.hooks.freeze.OperatorFreezes;
+import io.convoy.hooks.permits.OperatorFreeze;
+import io.convoy.hooks.permits.SchemaPermits;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Cluster;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** An operator's time-limited schema freeze, for work on a cluster that Convoy does not do itself. */
+@Path("/api/v1/clusters/{name}/schema-freeze")
+@Tag(name = "For automation")
+class SchemaFreezeResource {
+
+    private final Clusters clusters;
+    private final OperatorFreezes freezes;
+    private final SchemaPermits permits;
+    private final CallerIdentity caller;
+
+    SchemaFreezeResource(Clusters clusters, OperatorFreezes freezes, SchemaPermits permits, CallerIdentity caller) {
+        this.clusters = clusters;
+        this.freezes = freezes;
+        this.permits = permits;
+        this.caller = caller;
+    }
+
+    /** Why the schema is frozen, and until when. */
+    record SchemaFreezeRequest(
+            @Nullable String reason, @Nullable Instant until) {}
+
+    /**
+     * An operator's freeze.
+     *
+     * @param enforcedAt when every node refused drops; null while permits are open or a node does not answer
+     * @param openPermits how many permits from before the freeze are still in use
+     */
+    record SchemaFreezeBody(
+            String cluster,
+            String reason,
+            Instant until,
+            String setBy,
+            Instant setAt,
+            @Nullable Instant enforcedAt,
+            int openPermits) {}
+
+    @GET
+    @Needs(Permission.FLEET_READ)
+    @Operation(summary = "The operator's schema freeze, and whether the nodes enforce it")
+    @APIResponse(responseCode = "200", description = "A SchemaFreezeBody")
+    @APIResponse(responseCode = "404", description = "No operator has frozen the schema")
+    public SchemaFreezeBody find(@PathParam("name") String name) {
+        ClusterName cluster = clusters.named(name).cluster().name();
+        return toBody(freezes.find(cluster)
+                .orElseThrow(() -> Refusal.notFound("No operator has frozen the schema of " + cluster)));
+    }
+
+    @PUT
+    @Needs(Permission.SCHEMA_FREEZE)
+    @Operation(
+            summary = "Freeze the schema until a given time, or change the freeze's reason and end",
+            description =
+                    "Permits are refused at once. The nodes refuse drops when no permit is open any more: wait for enforcedAt.")
+    @APIResponse(responseCode = "200", description = "A SchemaFreezeBody")
+    @APIResponse(responseCode = "409", description = "It is not a Cassandra cluster")
+    @APIResponse(responseCode = "422", description = "reason is missing, or until is not within the next 14 days")
+    public SchemaFreezeBody set(@PathParam("name") String name, @Nullable SchemaFreezeRequest request) {
+        Cluster cluster = clusters.named(name).cluster();
+        if (request == null || request.until() == null) {
+            throw Refusal.invalidAt("/until", "until is missing: say when the freeze ends, as in 2027-01-31T06:00:00Z");
+        }
+        return toBody(freezes.set(
+                cluster, Objects.requireNonNullElse(request.reason(), ""), request.until(), caller.actor()));
+    }
+
+    @DELETE
+    @Needs(Permission.SCHEMA_FREEZE)
+    @Operation(summary = "End the operator's freeze early; a run's freeze stays. Repeating the request does no harm")
+    @APIResponse(responseCode = "204", description = "The freeze has ended")
+    @APIResponse(
+            responseCode = "202",
+            description = "It ends as soon as Convoy can restore the guardrails of the nodes")
+    public Response lift(@PathParam("name") String name) {
+        boolean isGone = freezes.lift(clusters.named(name).cluster(), caller.actor());
+        return (isGone ? Response.noContent() : Response.accepted()).build();
+    }
+
+    private SchemaFreezeBody toBody(OperatorFreeze freeze) {
+        return new SchemaFreezeBody(
+                freeze.cluster().value(),
+                freeze.reason(),
+                freeze.until(),
+                freeze.setBy().name(),
+                freeze.setAt(),
+                freeze.enforcedAt().orElse(null),
+                permits.open(freeze.cluster()).size());
+    }
+}

@@ -1,0 +1,76 @@
+package io.convoy.cassandra.ring;
+
+import io.convoy.cassandra.settings.EffectiveSettings;
+import io.convoy.hooks.freeze.NodeGuard;
+import io.convoy.hooks.freeze.SchemaFreezes;
+import io.convoy.inventory.model.Cluster;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Reports each node's own guardrails instead of those that a schema freeze has set. A plan made during a freeze would otherwise order
+ * new nodes that refuse drops for ever.
+ */
+@Singleton
+@Alternative
+@Priority(1)
+final class UnfrozenTopologySource implements TopologySource {
+
+    private final TopologyObserver observer;
+    private final SchemaFreezes freezes;
+
+    UnfrozenTopologySource(TopologyObserver observer, SchemaFreezes freezes) {
+        this.observer = observer;
+        this.freezes = freezes;
+    }
+
+    @Override
+    public Topology observe(Cluster cluster) {
+        // A freeze may begin or end while the nodes are read, so the originals are read before and after.
+        List<NodeGuard.Setting> originals = new ArrayList<>(freezes.listOriginals(cluster.name()));
+        Topology seen = observer.observe(cluster);
+        originals.addAll(freezes.listOriginals(cluster.name()));
+        return new Topology(
+                seen.clusterName(),
+                seen.partitioner(),
+                seen.snitch(),
+                seen.members(),
+                seen.keyspaces(),
+                seen.schemaVersions(),
+                seen.superusers(),
+                seen.clients(),
+                seen.habits(),
+                seen.data(),
+                seen.streamLimit(),
+                seen.wholeFiles(),
+                restore(seen.configuration(), originals));
+    }
+
+    private static ClusterConfiguration restore(ClusterConfiguration seen, List<NodeGuard.Setting> originals) {
+        Map<String, EffectiveSettings> settings = new HashMap<>(seen.settings());
+        for (NodeGuard.Setting original : originals) {
+            settings.computeIfPresent(
+                    original.node(),
+                    (node, frozen) -> frozen.with(Map.of(toYamlKey(original.name()), original.value())));
+        }
+        return new ClusterConfiguration(
+                settings,
+                seen.cqlFailures(),
+                seen.jmxFailures(),
+                seen.limitedRoles(),
+                seen.tokens(),
+                seen.ownPasswordMissing(),
+                seen.defaultRoleMissing());
+    }
+
+    /** For example, {@code AlterTableEnabled} is {@code alter_table_enabled} in {@code cassandra.yaml}. */
+    private static String toYamlKey(String attribute) {
+        return attribute.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+    }
+}

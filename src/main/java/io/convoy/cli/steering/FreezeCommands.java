@@ -1,0 +1,89 @@
+package io.convoy.cli.steering;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.client.UrlText;
+import io.convoy.cli.output.Column;
+import io.convoy.cli.output.Session;
+import io.convoy.cli.output.Times;
+import io.convoy.inventory.model.Counted;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sets and lifts an operator's schema freeze: each method is a command of its own. */
+@Command(name = "freezes")
+final class FreezeCommands {
+
+    private static final List<Column> COLUMNS = List.of(
+            Column.at("cluster", "/cluster"),
+            Column.at("until", "/until"),
+            Column.at("enforced", "/enforcedAt"),
+            Column.at("reason", "/reason"));
+
+    @Command(
+            name = "freeze",
+            description = "Refuse permits, drops and truncations on a cluster for a limited time.",
+            mixinStandardHelpOptions = true)
+    static int freeze(
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name.") String cluster,
+            @Option(names = "--reason", required = true, description = "The reason; jobs that are refused see it.")
+                    String reason,
+            @Option(
+                            names = "--until",
+                            required = true,
+                            paramLabel = "TIME",
+                            description =
+                                    "When it ends: a time with its zone (2027-01-31T06:00Z), or a duration from now (30m, 8h, 2d).")
+                    String until,
+            @Mixin Session session) {
+        Instant end = Until.parse(until, Clock.systemUTC().instant());
+        JsonNode freeze = session.convoy()
+                .put(path(cluster) + "/schema-freeze", Map.of("reason", reason, "until", end.toString()));
+        session.show(
+                freeze,
+                COLUMNS,
+                List.of(
+                        "Frozen: the schema of " + cluster + ", until " + Times.minute(freeze.path("until")),
+                        describeEnforcement(freeze)));
+        return 0;
+    }
+
+    private static String describeEnforcement(JsonNode freeze) {
+        if (freeze.path("enforcedAt").isTextual()) {
+            return "No permit is open, and every node refuses drops and truncations.";
+        }
+        int permits = freeze.path("openPermits").asInt();
+        return "Not enforced yet: "
+                + (permits > 0
+                        ? Counted.of(permits, "permit is", "permits are") + " still open"
+                        : "a node does not answer or has no such guardrail")
+                + ". Convoy keeps trying; repeat this command before you start your work.";
+    }
+
+    @Command(name = "unfreeze", description = "End an operator's schema freeze early.", mixinStandardHelpOptions = true)
+    static int unfreeze(
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name.") String cluster,
+            @Mixin Session session) {
+        ConvoyClient convoy = session.convoy();
+        convoy.delete(path(cluster) + "/schema-freeze");
+        JsonNode changes = convoy.get(path(cluster) + "/status").path("schemaChanges");
+        session.did(
+                cluster,
+                "unfrozen",
+                "Unfrozen: " + cluster + ". Schema changes are "
+                        + (changes.path("allowed").asBoolean()
+                                ? "allowed"
+                                : "still not allowed: " + changes.path("reason").asText()));
+        return 0;
+    }
+
+    private static String path(String cluster) {
+        return "/clusters/" + UrlText.of(cluster);
+    }
+}

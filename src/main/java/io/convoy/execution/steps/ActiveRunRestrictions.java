@@ -1,0 +1,53 @@
+package io.convoy.execution.steps;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.base.StepId;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunStore;
+import io.convoy.hooks.permits.RunRestrictions;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+
+/** Withholds permits while a cluster's run is inside one of its {@link SchemaWindows}. */
+@ApplicationScoped
+class ActiveRunRestrictions implements RunRestrictions {
+
+    private final RunStore store;
+    private final FrozenPlans plans;
+
+    ActiveRunRestrictions(RunStore store, FrozenPlans plans) {
+        this.store = store;
+        this.plans = plans;
+    }
+
+    @Override
+    public Optional<String> findReason(ClusterName cluster) {
+        try {
+            return store.activeRun(cluster).flatMap(this::findReason);
+        } catch (Refusal | IllegalArgumentException e) {
+            return Optional.of(
+                    "Convoy cannot read the cluster's run or its plan, so it does not know whether schema changes are safe");
+        }
+    }
+
+    private Optional<String> findReason(Run run) {
+        Position position = Position.of(run, plans.planOf(run));
+        if (SchemaWindows.reliesOnFreeze(position)) {
+            return Optional.of("Run " + run.id() + " streams data to a new datacenter");
+        }
+        boolean isLeaving = SchemaWindows.isDatacenterLeaving(position, true)
+                && SchemaWindows.isDatacenterLeaving(position, hasBegun(run, position));
+        return isLeaving
+                ? Optional.of("Run " + run.id()
+                        + " is removing a datacenter; Cassandra cannot write roles and rights until that is complete")
+                : Optional.empty();
+    }
+
+    private boolean hasBegun(Run run, Position position) {
+        StepId step = position.plan().steps().get(position.step()).id();
+        return !store.attempts(run.id(), step, position.direction()).isEmpty();
+    }
+}

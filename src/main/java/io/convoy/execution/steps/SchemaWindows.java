@@ -1,0 +1,79 @@
+package io.convoy.execution.steps;
+
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.plan.model.CassandraStep.FreezeSchema;
+import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.plan.model.CassandraStep.ReleaseSchema;
+import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Derives from a run's position when its cluster's schema must not change. Nothing is stored, so this also holds for plans of older
+ * releases and after an operator has overridden a step.
+ */
+final class SchemaWindows {
+
+    private static final String SYSTEM_AUTH = "system_auth";
+
+    private SchemaWindows() {}
+
+    /** Whether the run is at a step between the one that freezes the schema and the one that releases it, going forwards. */
+    static boolean reliesOnFreeze(Position position) {
+        return position.direction() == Direction.FORWARD
+                && isFrozenAfter(position.done())
+                && position.underWay(ReleaseSchema.class).findAny().isEmpty();
+    }
+
+    /** Whether the run's own steps are still going to release a freeze that exists now. */
+    static boolean mayHoldFreeze(Position position) {
+        return isFrozenAfter(position.done())
+                || position.underWay(FreezeSchema.class).findAny().isPresent();
+    }
+
+    private static boolean isFrozenAfter(List<Step> steps) {
+        boolean isFrozen = false;
+        for (Step step : steps) {
+            isFrozen = step instanceof FreezeSchema || (isFrozen && !(step instanceof ReleaseSchema));
+        }
+        return isFrozen;
+    }
+
+    /**
+     * Whether a datacenter is leaving: from the first step that removes its nodes to the next change of the replication of system_auth.
+     * Cassandra writes roles and rights at EACH_QUORUM, also for CREATE TABLE and DROP TABLE, and cannot while system_auth names a
+     * datacenter without live nodes.
+     *
+     * @param hasBegun whether the present step was attempted; a run may wait days for a maintenance window before its first removal
+     */
+    static boolean isDatacenterLeaving(Position position, boolean hasBegun) {
+        boolean isForward = position.direction() == Direction.FORWARD;
+        boolean isLeaving = false;
+        for (Step step : isForward ? position.done() : position.takenBack()) {
+            isLeaving = removesNodes(step, isForward) || (isLeaving && !replicatesAuth(step));
+        }
+        PlannedStep planned = position.plan().steps().get(position.step());
+        Optional<Step> present =
+                isForward ? Optional.of(planned.apply()) : planned.undo().step();
+        return isLeaving
+                || (hasBegun
+                        && present.filter(step -> removesNodes(step, isForward)).isPresent());
+    }
+
+    /** Going forwards, {@link LeaveDatacenter} only checks that the new datacenter does not exist yet. */
+    private static boolean removesNodes(Step step, boolean isForward) {
+        return isForward
+                ? step instanceof DecommissionNode
+                : step instanceof LeaveDatacenter || step instanceof DeleteCluster;
+    }
+
+    private static boolean replicatesAuth(Step step) {
+        return step instanceof SetReplication replication
+                && replication.keyspace().equals(SYSTEM_AUTH);
+    }
+}

@@ -1,0 +1,86 @@
+package io.convoy.hooks.freeze;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.hooks.permits.ClusterLock;
+import io.convoy.hooks.permits.OperatorFreeze;
+import io.convoy.hooks.permits.OperatorFreezeStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Stores and audits operators' freezes. Each method is one transaction of its own. */
+@ApplicationScoped
+@Transactional(TxType.REQUIRES_NEW)
+class OperatorFreezeLedger {
+
+    private final OperatorFreezeStore store;
+    private final ClusterLock lock;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    OperatorFreezeLedger(OperatorFreezeStore store, ClusterLock lock, AuditLog audit, Clock clock) {
+        this.store = store;
+        this.lock = lock;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    Optional<OperatorFreeze> find(ClusterName cluster) {
+        return store.of(cluster);
+    }
+
+    List<ClusterName> listClusters() {
+        return store.listClusters();
+    }
+
+    /** No permit is granted or renewed once this returns. */
+    OperatorFreeze set(ClusterName cluster, String reason, Instant until, Actor by) {
+        lock.book(cluster);
+        Optional<Instant> enforcedAt =
+                store.of(cluster).filter(earlier -> !earlier.isOver(now())).flatMap(OperatorFreeze::enforcedAt);
+        OperatorFreeze freeze = new OperatorFreeze(cluster, reason, until, by, now(), enforcedAt);
+        store.save(freeze);
+        audit.record(
+                by, "operator-freeze.set", "cluster:" + cluster, Map.of("reason", reason, "until", until.toString()));
+        return freeze;
+    }
+
+    void markEnforced(ClusterName cluster, int nodes) {
+        lock.book(cluster);
+        store.of(cluster).filter(freeze -> freeze.enforcedAt().isEmpty()).ifPresent(freeze -> {
+            store.save(freeze.enforced(now()));
+            audit.record(Actor.CONVOY, "operator-freeze.enforced", "cluster:" + cluster, Map.of("nodes", nodes));
+        });
+    }
+
+    /** Moves the end of the freeze to now. */
+    void lift(ClusterName cluster, Actor by) {
+        lock.book(cluster);
+        store.of(cluster).filter(freeze -> !freeze.isOver(now())).ifPresent(freeze -> {
+            store.save(freeze.endingAt(now()));
+            audit.record(by, "operator-freeze.lifted", "cluster:" + cluster, Map.of("reason", freeze.reason()));
+        });
+    }
+
+    /** Keeps a freeze that was set again in the meantime. */
+    void removeIfOver(ClusterName cluster) {
+        lock.book(cluster);
+        store.of(cluster).filter(freeze -> freeze.isOver(now())).ifPresent(freeze -> {
+            store.remove(cluster);
+            audit.record(
+                    Actor.CONVOY, "operator-freeze.ended", "cluster:" + cluster, Map.of("reason", freeze.reason()));
+        });
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+}

@@ -1,0 +1,152 @@
+package io.convoy.hooks.freeze;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.DurationWords;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.hooks.permits.ClusterLock;
+import io.convoy.hooks.permits.OperatorFreeze;
+import io.convoy.hooks.permits.SchemaPermits;
+import io.convoy.inventory.model.Cluster;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jboss.logging.Logger;
+
+/**
+ * Sets and ends the time-limited freezes of operators.
+ *
+ * <p>Such a freeze works like a run's: it refuses permits at once, and sets the nodes' guardrails when no permit is open any more. The two
+ * kinds share the stored original guardrails, and the one that ends last restores them. Never call these methods inside a transaction.
+ */
+@ApplicationScoped
+public class OperatorFreezes {
+
+    private static final Logger LOG = Logger.getLogger(OperatorFreezes.class);
+    private static final Duration LONGEST = Duration.ofDays(14);
+    private static final int LONGEST_REASON = 200;
+
+    /** The stored originals name the run that changed them; this id stands for no run. */
+    private static final RunId NO_RUN = new RunId(new UUID(0, 0));
+
+    private final OperatorFreezeLedger ledger;
+    private final FreezeLedger runFreezes;
+    private final GuardedNodes nodes;
+    private final SchemaPermits permits;
+    private final ClusterLock lock;
+    private final Clock clock;
+
+    OperatorFreezes(
+            OperatorFreezeLedger ledger,
+            FreezeLedger runFreezes,
+            GuardedNodes nodes,
+            SchemaPermits permits,
+            ClusterLock lock,
+            Clock clock) {
+        this.ledger = ledger;
+        this.runFreezes = runFreezes;
+        this.nodes = nodes;
+        this.permits = permits;
+        this.lock = lock;
+        this.clock = clock;
+    }
+
+    public Optional<OperatorFreeze> find(ClusterName cluster) {
+        return ledger.find(cluster);
+    }
+
+    /** Sets the freeze, or replaces its reason and end, and enforces it as far as possible now. */
+    public OperatorFreeze set(Cluster cluster, String reason, Instant until, Actor by) {
+        check(reason, until);
+        if (!nodes.canGuard(cluster)) {
+            throw Refusal.conflict("Convoy can freeze only the schema of a Cassandra cluster; " + cluster.name()
+                    + " is a " + cluster.kind().word() + " cluster");
+        }
+        OperatorFreeze freeze = ledger.set(cluster.name(), reason.strip(), until.truncatedTo(ChronoUnit.MILLIS), by);
+        tryToReconcile(cluster);
+        return find(cluster.name()).orElse(freeze);
+    }
+
+    /**
+     * Ends the freeze early, if there is one.
+     *
+     * @return whether it is gone; otherwise the monitor keeps trying to restore the guardrails
+     */
+    public boolean lift(Cluster cluster, Actor by) {
+        ledger.lift(cluster.name(), by);
+        if (find(cluster.name()).isPresent()) {
+            tryToReconcile(cluster);
+        }
+        return find(cluster.name()).isEmpty();
+    }
+
+    private void check(String reason, Instant until) {
+        if (reason.isBlank() || reason.length() > LONGEST_REASON) {
+            throw Refusal.invalidAt(
+                    "/reason", "Say in at most " + LONGEST_REASON + " characters why the schema is frozen");
+        }
+        Instant now = clock.instant();
+        if (!until.isAfter(now) || until.isAfter(now.plus(LONGEST))) {
+            throw Refusal.invalidAt(
+                    "/until",
+                    "A freeze must end in the future and within " + LONGEST.toDays() + " days (it is now "
+                            + DurationWords.moment(now) + "). Set it again to extend it");
+        }
+    }
+
+    /** The operator's decision is stored already, so a cluster that does not answer must not fail the request. */
+    private void tryToReconcile(Cluster cluster) {
+        try {
+            lock.nodes(cluster.name(), () -> reconcile(cluster));
+        } catch (RuntimeException e) {
+            LOG.warnf(
+                    "The guardrails of cluster %s could not be changed yet; Convoy tries again: %s",
+                    cluster.name(), e.getMessage());
+        }
+    }
+
+    /** Enforces the freeze on nodes that lack it, or ends it if its time is over. Skips a cluster whose nodes are being changed. */
+    void tend(Cluster cluster) {
+        lock.nodesIfFree(cluster.name(), () -> reconcile(cluster));
+    }
+
+    /** Returns whether the nodes are as they should be. The caller holds the lock on the nodes. */
+    private boolean reconcile(Cluster cluster) {
+        return find(cluster.name())
+                .map(freeze -> freeze.isOver(clock.instant()) ? end(cluster) : enforce(cluster))
+                .orElse(true);
+    }
+
+    private boolean enforce(Cluster cluster) {
+        if (!permits.open(cluster.name()).isEmpty()) {
+            return false;
+        }
+        List<NodeGuard> guards = nodes.look(cluster);
+        if (guards.stream().anyMatch(NodeGuard::allowsDrops)) {
+            guards = nodes.enforce(cluster, NO_RUN);
+        }
+        boolean isEnforced = !guards.isEmpty() && guards.stream().allMatch(NodeGuard::enforced);
+        if (isEnforced) {
+            ledger.markEnforced(cluster.name(), guards.size());
+        }
+        return isEnforced;
+    }
+
+    private boolean end(Cluster cluster) {
+        if (runFreezes.of(cluster.name()).isEmpty()) {
+            Restoration restoration = nodes.restore(cluster);
+            if (!restoration.unrestored().isEmpty()) {
+                return false;
+            }
+            runFreezes.leftoversSettled(cluster.name(), restoration.unreachableNames());
+        }
+        ledger.removeIfOver(cluster.name());
+        return true;
+    }
+}

@@ -1,0 +1,28 @@
+package io.convoy.hooks.permits;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A schema freeze that an operator has set for a limited time. It is independent of the freeze of a run.
+ *
+ * @param until its end; permits are refused a moment longer, until the nodes have their own guardrails again
+ * @param enforcedAt when no permit was open any more and every node refused drops
+ */
+public record OperatorFreeze(
+        ClusterName cluster, String reason, Instant until, Actor setBy, Instant setAt, Optional<Instant> enforcedAt) {
+
+    public boolean isOver(Instant now) {
+        return !until.isAfter(now);
+    }
+
+    public OperatorFreeze enforced(Instant now) {
+        return new OperatorFreeze(cluster, reason, until, setBy, setAt, Optional.of(now));
+    }
+
+    public OperatorFreeze endingAt(Instant end) {
+        return new OperatorFreeze(cluster, reason, end, setBy, setAt, enforcedAt);
+    }
+}

@@ -1,0 +1,51 @@
+package io.convoy.hooks.permits;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A row of {@code operator_freeze}. */
+@Entity
+@Table(name = "operator_freeze")
+class OperatorFreezeRow {
+    @Id
+    String cluster;
+
+    @Column
+    String reason;
+
+    @Column(name = "ends_at")
+    Instant endsAt;
+
+    @Column(name = "set_by")
+    String setBy;
+
+    @Column(name = "set_at")
+    Instant setAt;
+
+    @Column(name = "enforced_at")
+    @Nullable
+    Instant enforcedAt;
+
+    protected OperatorFreezeRow() {}
+
+    OperatorFreezeRow(OperatorFreeze freeze) {
+        cluster = freeze.cluster().value();
+        reason = freeze.reason();
+        endsAt = freeze.until();
+        setBy = freeze.setBy().name();
+        setAt = freeze.setAt();
+        enforcedAt = freeze.enforcedAt().orElse(null);
+    }
+
+    OperatorFreeze freeze() {
+        return new OperatorFreeze(
+                new ClusterName(cluster), reason, endsAt, new Actor(setBy), setAt, Optional.ofNullable(enforcedAt));
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.hooks.permits;
+
+import io.convoy.base.ClusterName;
+import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import java.util.List;
+import java.util.Optional;
+
+/** Operators' freezes in PostgreSQL. Every method joins the caller's transaction; writers hold {@link ClusterLock#book}. */
+@ApplicationScoped
+public class OperatorFreezeStore implements PanacheRepositoryBase<OperatorFreezeRow, String> {
+
+    private final Event<PermissionChanged> changes;
+
+    OperatorFreezeStore(Event<PermissionChanged> changes) {
+        this.changes = changes;
+    }
+
+    public Optional<OperatorFreeze> of(ClusterName cluster) {
+        return findByIdOptional(cluster.value()).map(OperatorFreezeRow::freeze);
+    }
+
+    public List<ClusterName> listClusters() {
+        return listAll().stream().map(row -> new ClusterName(row.cluster)).toList();
+    }
+
+    public void save(OperatorFreeze freeze) {
+        getEntityManager().merge(new OperatorFreezeRow(freeze));
+        changes.fire(new PermissionChanged(freeze.cluster()));
+    }
+
+    public void remove(ClusterName cluster) {
+        deleteById(cluster.value());
+        changes.fire(new PermissionChanged(cluster));
+    }
+}

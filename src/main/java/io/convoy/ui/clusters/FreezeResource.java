@@ -1,0 +1,70 @@
+package io.convoy.ui.clusters;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.Durations;
+import io.convoy.api.http.Needs;
+import io.convoy.api.inventory.Clusters;
+import io.convoy.hooks.freeze.OperatorFreezes;
+import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.ui.page.Pages;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.FormParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Sets and lifts an operator's schema freeze on the page of a cluster. */
+@Path("/ui/clusters/{name}")
+@Blocking
+@Produces(MediaType.TEXT_HTML)
+class FreezeResource {
+
+    private final Pages pages;
+    private final Clusters clusters;
+    private final OperatorFreezes freezes;
+    private final CallerIdentity caller;
+    private final Clock clock;
+
+    FreezeResource(Pages pages, Clusters clusters, OperatorFreezes freezes, CallerIdentity caller, Clock clock) {
+        this.pages = pages;
+        this.clusters = clusters;
+        this.freezes = freezes;
+        this.caller = caller;
+        this.clock = clock;
+    }
+
+    @POST
+    @Path("/freeze")
+    @Needs(Permission.SCHEMA_FREEZE)
+    @Operation(hidden = true)
+    public Response freeze(
+            @PathParam("name") String name,
+            @FormParam("reason") @Nullable String reason,
+            @FormParam("duration") @Nullable String duration) {
+        Cluster cluster = clusters.named(name).cluster();
+        Instant until = clock.instant().plus(Durations.parse(Objects.requireNonNullElse(duration, ""), "/duration"));
+        freezes.set(cluster, Pages.reason(reason), until, caller.actor());
+        return pages.next("/ui/clusters/" + cluster.name(), "The schema is frozen");
+    }
+
+    @POST
+    @Path("/unfreeze")
+    @Needs(Permission.SCHEMA_FREEZE)
+    @Operation(hidden = true)
+    public Response unfreeze(@PathParam("name") String name) {
+        Cluster cluster = clusters.named(name).cluster();
+        boolean isGone = freezes.lift(cluster, caller.actor());
+        return pages.next(
+                "/ui/clusters/" + cluster.name(),
+                isGone ? "The freeze is lifted" : "The freeze ends as soon as the nodes answer");
+    }
+}
