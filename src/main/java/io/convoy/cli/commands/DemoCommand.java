@@ -29,9 +29,8 @@ import picocli.CommandLine.Spec;
 /** Moves a real Cassandra and a real Kafka cluster on this machine, from the inventory file to the proof. */
 @Command(
         name = "demo",
-        description =
-                "Start a real Cassandra and a real Kafka cluster on this machine and move them one after the other"
-                        + " while clients write, read, and drop tables.",
+        description = "Start a real Cassandra and a real Kafka cluster on this machine and move them in turn"
+                + " while clients write, read, and drop tables.",
         footer = {
             "",
             "Takes about five minutes and 5 GiB of memory. Everything listens on 127.0.0.0/8 and is stopped at the end.",

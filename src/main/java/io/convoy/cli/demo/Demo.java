@@ -81,7 +81,7 @@ public final class Demo {
     }
 
     private void introduce(List<DemoCluster> clusters) {
-        narrator.say("Convoy moves these clusters " + (order.together() ? "at the same time" : "one after the other")
+        narrator.say("Convoy moves these clusters " + (order.together() ? "at the same time" : "in turn")
                 + ", while clients use them" + (order.rollback() ? ", then rolls everything back" : "") + ":");
         clusters.forEach(cluster -> narrator.say("  %-9s %s".formatted(cluster.name(), cluster.story())));
         narrator.say("Expect about " + DurationWords.of(ON_QUIET_CORES)
@@ -103,6 +103,7 @@ public final class Demo {
         convoy.postBytes("/inventory/imports?format=yaml&dryRun=false", inventory.getBytes(UTF_8));
         narrator.say("Imported " + order.inventory());
         try (DemoCrowd crowd = DemoCrowd.start(clusters, convoy)) {
+            long clientsStarted = System.nanoTime();
             DemoPlans plans = new DemoPlans(convoy, place, narrator);
             Map<String, JsonNode> approved = new LinkedHashMap<>();
             for (DemoCluster cluster : clusters) {
@@ -113,10 +114,13 @@ public final class Demo {
                 narrator.say("At the same time " + String.join(", ", neighbours.names())
                         + " move, simulated without servers");
             }
-            Patience.pause(QUIET);
+            // The clients have been working since before the planning.
+            Duration used = Duration.ofNanos(System.nanoTime() - clientsStarted);
+            Patience.pause(used.compareTo(QUIET) < 0 ? QUIET.minus(used) : Duration.ZERO);
             int atOnce = order.together() ? clusters.size() : 1;
-            new DemoProgram(convoy, List.copyOf(approved.keySet()), neighbours.names(), atOnce).start();
-            DemoWatch watch = new DemoWatch(narrator, new DemoPause(convoy, narrator));
+            DemoProgram program = new DemoProgram(convoy, List.copyOf(approved.keySet()), neighbours.names(), atOnce);
+            program.start();
+            DemoWatch watch = new DemoWatch(narrator, new DemoPause(convoy, narrator), program);
             Map<String, JsonNode> runs = watch.follow(crowd.runs(convoy, order.rollback()));
             boolean fine = DemoWatch.stuck(runs).isEmpty()
                     ? proven(convoy, crowd, neighbours, runs, approved)

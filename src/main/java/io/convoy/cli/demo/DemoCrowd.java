@@ -2,10 +2,12 @@ package io.convoy.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /** The users of all clusters of a demo. */
 final class DemoCrowd implements AutoCloseable {
@@ -32,12 +34,17 @@ final class DemoCrowd implements AutoCloseable {
 
     /** What each proves of its run. */
     List<DemoReport> reports(Map<String, JsonNode> runs, boolean rolledBack) {
+        // The independent checks start tools in processes of their own, which takes seconds.
+        Map<DemoCluster, CompletableFuture<List<String>>> objections = new HashMap<>();
+        users.keySet()
+                .forEach(cluster -> objections.put(
+                        cluster, CompletableFuture.supplyAsync(() -> cluster.independentLook(rolledBack))));
         return users.entrySet().stream()
                 .map(entry -> new DemoReport(
                         Objects.requireNonNull(runs.get(entry.getKey().name())),
                         entry.getValue().verdict(rolledBack),
                         rolledBack ? "ROLLED_BACK" : "SUCCEEDED",
-                        entry.getKey().independentLook(rolledBack)))
+                        Objects.requireNonNull(objections.get(entry.getKey())).join()))
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * What the demo shall do.
  *
- * @param together whether the clusters move at the same time, instead of one after the other
+ * @param together whether the clusters move at the same time, instead of the second one starting at the cutover of the first
  * @param keep whether everything is left running in the end
  * @param data in the Cassandra cluster, replicas included
  * @param clusters of the inventory that it starts and moves, by name

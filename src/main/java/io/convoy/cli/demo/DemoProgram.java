@@ -1,6 +1,8 @@
 package io.convoy.cli.demo;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.output.RunView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +14,7 @@ final class DemoProgram {
     private final ConvoyClient convoy;
     private final Collection<String> real;
     private final Collection<String> pretended;
-    private final int atOnce;
+    private int atOnce;
 
     /** @param atOnce how many of the real clusters may move at the same time */
     DemoProgram(ConvoyClient convoy, Collection<String> real, Collection<String> pretended, int atOnce) {
@@ -23,6 +25,32 @@ final class DemoProgram {
     }
 
     void start() {
+        save().forEach(wave -> convoy.post("/waves/" + wave.get("name") + "/start", Map.of()));
+    }
+
+    /**
+     * Lets a second real cluster start once the first has reached its cutover. From there on a run mostly waits, so the two do not
+     * compete for the processor.
+     *
+     * @return whether this call raised the limit
+     */
+    boolean raiseLimitAtCutover(Collection<JsonNode> runs) {
+        if (atOnce > 1 || runs.size() == real.size() || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
+            return false;
+        }
+        atOnce = 2;
+        save();
+        return true;
+    }
+
+    private static boolean isAtCutover(JsonNode run) {
+        return RunView.current(run)
+                .filter(step -> step.path("phase").asText().equals("cutover"))
+                .isPresent();
+    }
+
+    /** Stores the program, and returns its waves. */
+    private List<Map<String, Object>> save() {
         List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", real)));
         if (!pretended.isEmpty()) {
             waves.add(Map.of("name", "neighbours", "select", "team=neighbours", "order", "LONGEST_FIRST"));
@@ -40,6 +68,6 @@ final class DemoProgram {
                                         Map.of("by", "team", "clusters", 2))),
                         "waves",
                         waves));
-        waves.forEach(wave -> convoy.post("/waves/" + wave.get("name") + "/start", Map.of()));
+        return waves;
     }
 }

@@ -18,9 +18,11 @@ final class DemoWatch {
 
     private final Narrator narrator;
     private final DemoPause pause;
+    private final DemoProgram program;
     private volatile String present = FIRST;
 
-    DemoWatch(Narrator narrator, DemoPause pause) {
+    DemoWatch(Narrator narrator, DemoPause pause, DemoProgram program) {
+        this.program = program;
         this.narrator = narrator;
         this.pause = pause;
     }
@@ -38,6 +40,10 @@ final class DemoWatch {
             board.show(runs);
             present = runs.isEmpty() ? FIRST : RunView.steps(runs);
             pause.mayCome(runs, board);
+            if (program.raiseLimitAtCutover(runs)) {
+                board.finish();
+                narrator.say("The data is copied, so the program's limit is raised to two gold clusters at a time.");
+            }
         } while (stuck(seen).isEmpty() && !(seen.size() == followed.size() && allStand(seen)));
         board.finish();
         return seen;
