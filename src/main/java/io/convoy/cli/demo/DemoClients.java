@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ApiRefusal;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.inventory.model.Counted;
+import io.convoy.hooks.delivery.Delivery.Verdict;
 import io.convoy.lab.cassandraclients.CassandraWitness;
 import io.convoy.lab.cassandraclients.ClientRoute;
 import io.convoy.lab.cassandraclients.DropPermission;
@@ -58,10 +58,10 @@ final class DemoClients implements DemoUsers {
         return new DemoClients(witness, dropper, before, after);
     }
 
-    /** What a customer's job does before a drop: ask for a permit, and come back later where there is none. */
+    /** What a customer's job does before a schema change: ask for a permit, and come back later where there is none. */
     private static Optional<DropPermission.Lease> permit(ConvoyClient convoy, String permits, String table) {
         try {
-            JsonNode permit = convoy.post(permits, Map.of("ttl", "PT60S", "purpose", "drop " + table));
+            JsonNode permit = convoy.post(permits, Map.of("ttl", "PT60S", "purpose", "change " + table));
             return Optional.of(() -> giveBack(convoy, permits, permit));
         } catch (ApiRefusal | UncheckedIOException e) {
             // Whatever is not a clear yes is a no: 423, a server that restarts, a cluster that it does not know.
@@ -81,7 +81,6 @@ final class DemoClients implements DemoUsers {
     @Override
     public void phase(String name) {
         witness.phase(name);
-        dropper.datacenterLeaves(name.equals("retirement") || name.equals(DemoRun.ROLLING_BACK));
     }
 
     @Override
@@ -116,16 +115,9 @@ final class DemoClients implements DemoUsers {
                                 + " and from each node's own copy",
                         times.pace(),
                         drops.done() + " tables were dropped by a client job; Convoy delayed " + drops.deferred()
-                                + " drops while data was copied" + ungranted(drops)),
+                                + " of its schema changes, and none failed"),
                 report.text() + drops.text(),
                 times.fault().or(() -> incomplete(report, nodes)).or(() -> failed(drops)));
-    }
-
-    private static String ungranted(DropReport drops) {
-        return drops.ungranted() == 0
-                ? ""
-                : "; Cassandra could not write the rights to " + Counted.of(drops.ungranted(), "table")
-                        + " while a datacenter left";
     }
 
     private static Optional<String> incomplete(WitnessReport report, List<String> nodes) {
@@ -141,10 +133,14 @@ final class DemoClients implements DemoUsers {
     }
 
     private static Optional<String> failed(DropReport drops) {
-        return drops.errors() == 0
+        return drops.failures() == 0
                 ? Optional.empty()
-                : Optional.of(drops.errors() + " requests of the job that creates and drops tables failed: "
+                : Optional.of(drops.failures() + " requests of the job that creates and drops tables failed: "
                         + drops.messages());
+    }
+
+    CassandraWitness witness() {
+        return witness;
     }
 
     DropReport drops() {

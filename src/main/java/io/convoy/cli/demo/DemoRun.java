@@ -12,7 +12,7 @@ import java.util.Set;
 /** Follows one cluster's run, and plays the people that it asks: the owners of its clients, and whoever says "no way back". */
 final class DemoRun {
 
-    static final String ROLLING_BACK = "rolling back";
+    private static final String ROLLING_BACK = "rolling back";
 
     private static final Duration LONGEST_START = Duration.ofMinutes(2);
 

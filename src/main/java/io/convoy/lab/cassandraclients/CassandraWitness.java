@@ -78,6 +78,11 @@ public final class CassandraWitness implements AutoCloseable {
         return rows.count();
     }
 
+    /** Returns the numbers of the rows that the cluster has acknowledged so far. */
+    public BitSet acknowledgedRows() {
+        return rows.copy();
+    }
+
     public long errors() {
         return errors.count();
     }
@@ -130,6 +135,16 @@ public final class CassandraWitness implements AutoCloseable {
                     failure instanceof CompletionException && failure.getCause() != null
                             ? failure.getCause()
                             : failure);
+        }
+    }
+
+    /**
+     * Counts, for each contact point of the route, how many of these rows its own copy lacks. The witness keeps working.
+     */
+    public Map<String, Long> countMissingByNode(ClientRoute route, BitSet acknowledged) {
+        try (CqlSession session = route.connect()) {
+            WitnessStatements reader = new WitnessStatements(session, KEYSPACE);
+            return reader.missingByNode(acknowledged, route.contactPoints());
         }
     }
 

@@ -2,7 +2,7 @@ package io.convoy.lab.cassandraclients;
 
 import java.util.Optional;
 
-/** Asked before a customer's job drops a table, as a job asks Convoy for a permit. */
+/** Asked before a customer's job creates or drops a table, as a job asks Convoy for a permit. */
 @FunctionalInterface
 public interface DropPermission {
 

@@ -1,13 +1,10 @@
 package io.convoy.lab.cassandraclients;
 
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
-import com.datastax.oss.driver.api.core.servererrors.AlreadyExistsException;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
-import com.datastax.oss.driver.api.core.servererrors.QueryConsistencyException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.convoy.lab.files.Pause;
 import io.convoy.lab.witness.ErrorTally;
@@ -22,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * A customer's nightly job in small: it makes a table {@code scratch_<n>}, fills some rows and drops it a little later, over
- * and over, as an ordinary role. It asks for permission before each drop.
+ * and over, as an ordinary role. It asks for permission before it creates or drops a table, because both write rights.
  */
 public final class TableDropper implements AutoCloseable {
 
@@ -37,14 +34,14 @@ public final class TableDropper implements AutoCloseable {
     private final Duration pause;
     private final Deque<String> tables = new ArrayDeque<>();
     private final AtomicLong created = new AtomicLong();
-    private final AtomicLong ungranted = new AtomicLong();
+
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong deferred = new AtomicLong();
     private final ErrorTally refusals = new ErrorTally();
     private final ErrorTally errors = new ErrorTally();
     private final CountDownLatch stop = new CountDownLatch(1);
     private int tried;
-    private volatile boolean datacenterLeaves;
+
     private final Thread worker = new Thread(this::work, "table-dropper");
 
     private TableDropper(ClientRoute route, DropPermission permission, Duration pause) {
@@ -74,15 +71,9 @@ public final class TableDropper implements AutoCloseable {
         client.cutOver(route);
     }
 
-    /** While one does, Cassandra cannot write rights for a while, as plans announce: such failures are counted, but not as errors. */
-    public void datacenterLeaves(boolean leaves) {
-        datacenterLeaves = leaves;
-    }
-
     public DropReport report() {
         return new DropReport(
                 created.get(),
-                ungranted.get(),
                 done.get(),
                 deferred.get(),
                 refusals.count(),
@@ -93,25 +84,14 @@ public final class TableDropper implements AutoCloseable {
 
     private void work() {
         while (stop.getCount() > 0) {
-            boolean wasLeaving = datacenterLeaves;
             try {
                 createTable();
                 dropOldest();
             } catch (DriverException e) {
-                if ((wasLeaving || datacenterLeaves) && isAboutRights(e)) {
-                    ungranted.incrementAndGet();
-                } else {
-                    errors.add(e);
-                }
+                errors.add(e);
             }
             waitForNext();
         }
-    }
-
-    /** This job never asks for EACH_QUORUM: Cassandra does, to note who may use a table that has come or gone. */
-    private static boolean isAboutRights(DriverException failure) {
-        return failure instanceof QueryConsistencyException write
-                && write.getConsistencyLevel() == ConsistencyLevel.EACH_QUORUM;
     }
 
     private void waitForNext() {
@@ -132,12 +112,10 @@ public final class TableDropper implements AutoCloseable {
         // A name of its own for every try: whoever creates a table gets the right to drop it in a second write, and
         // where that one fails, the table is there, and trying again would neither create nor grant anything.
         String table = "scratch_" + tried++;
-        try {
-            execute("CREATE TABLE %s.%s (id int PRIMARY KEY, note text)".formatted(KEYSPACE, table), false);
-        } catch (AlreadyExistsException e) {
-            // The driver tried again after the grant had failed, as it does while no
-            // quorum of each datacenter has roles.
-            ungranted.incrementAndGet();
+        if (!runIfPermitted(
+                table,
+                () -> execute(
+                        "CREATE TABLE %s.%s (id int PRIMARY KEY, note text)".formatted(KEYSPACE, table), false))) {
             return;
         }
         created.incrementAndGet();
@@ -172,13 +150,18 @@ public final class TableDropper implements AutoCloseable {
             return;
         }
         String table = tables.element();
+        runIfPermitted(table, () -> drop(table));
+    }
+
+    private boolean runIfPermitted(String table, Runnable change) {
         Optional<DropPermission.Lease> lease = permission.ask(KEYSPACE, table);
         if (lease.isEmpty()) {
             deferred.incrementAndGet();
-            return;
+            return false;
         }
         try {
-            drop(table);
+            change.run();
+            return true;
         } finally {
             lease.get().close();
         }

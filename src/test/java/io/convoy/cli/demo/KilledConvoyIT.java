@@ -12,6 +12,7 @@ import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,16 +33,36 @@ class KilledConvoyIT {
 
     private static OrdersRig rig;
     private static TestConvoy convoy;
+    private static PermitScenarios permits;
+
+    /** Only the nightly tier moves the cluster for good. */
+    private static boolean hasMoved;
 
     @BeforeAll
     static void startClusterConvoyAndClients() throws Exception {
         rig = OrdersRig.start("killed-convoy", ByteSize.parse("40MiB"));
         convoy = rig.convoy();
+        permits = new PermitScenarios(rig);
     }
 
     @AfterAll
     static void endEverything() {
         rig.close();
+    }
+
+    @Test
+    @Order(0)
+    void anOperatorsFreezeStopsDropsAndIsNotCopiedToNewNodes() {
+        permits.freeze();
+        try {
+            assertThat(allowedToDrop()).isFalse();
+            assertThat(rig.unblockedPlan().toString())
+                    .contains("auto_bootstrap")
+                    .doesNotContain("drop_truncate_table_enabled", "alter_table_enabled", "drop_keyspace_enabled");
+        } finally {
+            permits.unfreeze();
+        }
+        assertThat(allowedToDrop()).isTrue();
     }
 
     @Test
@@ -75,9 +96,32 @@ class KilledConvoyIT {
         convoy.kill();
         assertThat(allowedToDrop()).as("the frozen cluster, without Convoy").isFalse();
         convoy.startAgain();
+        permits.freeze();
         TestJmx.throttleStreams(DemoSource.oldAddresses(), 0);
-        convoy.awaitStep(run, "verify-datacenter", step -> true);
+        convoy.awaitBegun(run, "verify-datacenter");
+        convoy.client().post("/runs/" + run + "/pause", Map.of());
+        convoy.awaitEnd(run);
+
+        rig.assertNewDatacenterHasEveryRow();
+        assertThat(allowedToDrop())
+                .as("the operator's freeze outlasts the run's")
+                .isFalse();
+        permits.unfreeze();
+        String permit = permits.takePermit();
         convoy.rollBack(run);
+
+        convoy.awaitStep(run, "leave-datacenter", step -> step.at("/progress/detail")
+                .asText()
+                .contains("a slow job"));
+        permits.assertRefused(permit, "is removing a datacenter");
+        assertThat(allowedToDrop())
+                .as("the holder of a permit, while the rollback waits")
+                .isTrue();
+        assertThat(TestConvoy.items(convoy.status().path("nodes"))
+                        .map(node -> node.path("lifecycle").asText()))
+                .hasSize(6)
+                .containsOnly("RUNNING");
+        convoy.client().delete(permit);
 
         JsonNode end = convoy.awaitEnd(run);
         assertThat(end.path("state").asText()).isEqualTo("ROLLED_BACK");
@@ -99,6 +143,7 @@ class KilledConvoyIT {
         convoy.startAgain();
 
         convoy.cutOver(run, rig.clients());
+        hasMoved = true;
         convoy.awaitStep(
                 run, "decommission-node", step -> !step.path("progress").isNull());
         convoy.kill();
@@ -113,9 +158,25 @@ class KilledConvoyIT {
 
     @Test
     @Order(4)
-    @Tag("nightly")
     void nothingWasLostAndNobodyWasRefused() {
-        rig.nothingWasLostAndNobodyWasRefused();
+        rig.nothingWasLostAndNobodyWasRefused(presentNodes());
+    }
+
+    @Test
+    @Order(5)
+    void aNodeWhoseStreamsCannotBeReadRefusesPermitsAndRenewals() {
+        permits.aNodeWhoseStreamsCannotBeReadRefusesPermits(presentNodes().get(2));
+    }
+
+    @Test
+    @Order(6)
+    void aBootstrapThatConvoyDidNotStartRefusesPermitsAndRenewals() {
+        permits.aBootstrapThatConvoyDidNotStartRefusesPermits(
+                presentNodes(), hasMoved ? DemoSource.NEW : DemoSource.OLD);
+    }
+
+    private static List<String> presentNodes() {
+        return hasMoved ? DemoSource.newAddresses() : DemoSource.oldAddresses();
     }
 
     private static boolean streams(JsonNode step) {

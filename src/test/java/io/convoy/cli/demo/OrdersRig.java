@@ -3,9 +3,14 @@ package io.convoy.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ByteSize;
 import io.convoy.lab.cassandraclients.DropReport;
+import io.convoy.lab.cassandraclients.LabAccounts;
+import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.software.LabHome;
@@ -13,7 +18,11 @@ import io.convoy.lab.witness.WitnessReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The real Cassandra cluster of {@code inventory/demo.yaml}, clients that write, read and drop tables, and a whole Convoy. */
@@ -37,6 +46,33 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
         return new OrdersRig(lab, convoy, DemoSource.clients(convoy.client()));
     }
 
+    /** Each new node's own copy has every row that the witness has written so far, and the new datacenter has all older rows. */
+    void assertNewDatacenterHasEveryRow() {
+        BitSet acknowledged = clients.witness().acknowledgedRows();
+        assertThat(acknowledged.cardinality()).isPositive();
+        // The newest rows may still be on their way to the other datacenter. Reading one node's copy repairs nothing.
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> assertThat(
+                        clients.witness().countMissingByNode(DemoSource.clientOfNew(), acknowledged))
+                .containsOnlyKeys(DemoSource.newAddresses())
+                .allSatisfy((node, missing) -> assertThat(missing).as(node).isZero()));
+        assertThat(readLoadedIds(DemoSource.newAddresses(), DemoSource.NEW))
+                .isNotEmpty()
+                .isEqualTo(readLoadedIds(DemoSource.oldAddresses(), DemoSource.OLD));
+    }
+
+    private static Set<String> readLoadedIds(List<String> nodes, String datacenter) {
+        Set<String> ids = new HashSet<>();
+        try (CqlSession session = TestCql.open(LabAccounts.operator(nodes, datacenter))) {
+            for (String keyspace : List.of("orders", "archive")) {
+                session.execute(SimpleStatement.newInstance("SELECT id FROM " + keyspace + ".data")
+                                .setPageSize(200)
+                                .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM))
+                        .forEach(row -> ids.add(keyspace + "/" + row.getLong(0)));
+            }
+        }
+        return ids;
+    }
+
     /** A job that changes the schema just now is in the way of a plan, and gone a moment later. */
     JsonNode unblockedPlan() {
         return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
@@ -48,16 +84,21 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
     }
 
     void nothingWasLostAndNobodyWasRefused() {
-        WitnessReport report = clients.witnessReport(DemoSource.newAddresses());
+        nothingWasLostAndNobodyWasRefused(DemoSource.newAddresses());
+    }
+
+    /** @param nodes of the datacenter that the clients use now */
+    void nothingWasLostAndNobodyWasRefused(List<String> nodes) {
+        WitnessReport report = clients.witnessReport(nodes);
         DropReport drops = clients.drops();
 
         assertThat(report.acknowledged()).isPositive();
         assertThat(report.lost() + report.unreadable() + report.missedReads()).isZero();
         assertThat(report.missingByNode())
-                .containsOnlyKeys(DemoSource.newAddresses())
+                .containsOnlyKeys(nodes)
                 .allSatisfy((node, missing) -> assertThat(missing).as(node).isZero());
         assertThat(drops.done()).as(drops.text()).isPositive();
-        assertThat(drops.refused()).as(drops.text()).isZero();
+        assertThat(drops.failures()).as(drops.text()).isZero();
     }
 
     @Override

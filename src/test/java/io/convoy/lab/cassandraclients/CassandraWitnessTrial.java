@@ -82,8 +82,9 @@ class CassandraWitnessTrial {
             dropper.stop();
 
             assertThat(dropper.report().errors()).as(dropper.report().text()).isZero();
-            assertThat(returned.get())
-                    .isEqualTo((int) (dropper.report().done() + dropper.report().refused()));
+            assertThat(returned.get()).isEqualTo((int) (dropper.report().created()
+                    + dropper.report().done()
+                    + dropper.report().refused()));
         }
     }
 

@@ -24,12 +24,28 @@ public final class TestJmx {
         }
     }
 
+    /** Calls an operation of the storage service that takes no arguments. */
+    public static void invoke(String address, String operation) {
+        try (RMIConnector connector = connect(address)) {
+            connector
+                    .getMBeanServerConnection()
+                    .invoke(new ObjectName("org.apache.cassandra.db:type=StorageService"), operation, null, null);
+        } catch (IOException | NotBoundException | JMException e) {
+            throw new AssertionError("Could not call " + operation + " on " + address, e);
+        }
+    }
+
     /** Not by JNDI, which Quarkus switches off in a JVM in which it has run. */
     @SuppressWarnings("BanJNDI")
+    private static RMIConnector connect(String address) throws IOException, NotBoundException {
+        RMIConnector connector = new RMIConnector(
+                (RMIServer) LocateRegistry.getRegistry(address, 7199).lookup("jmxrmi"), Map.of());
+        connector.connect();
+        return connector;
+    }
+
     public static void set(String address, String type, String attribute, Object value) {
-        try (RMIConnector connector = new RMIConnector(
-                (RMIServer) LocateRegistry.getRegistry(address, 7199).lookup("jmxrmi"), Map.of())) {
-            connector.connect();
+        try (RMIConnector connector = connect(address)) {
             connector
                     .getMBeanServerConnection()
                     .setAttribute(

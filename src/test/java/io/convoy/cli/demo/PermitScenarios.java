@@ -1,0 +1,110 @@
+package io.convoy.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.ApiRefusal;
+import io.convoy.lab.cassandraclients.TestJmx;
+import io.convoy.lab.nodes.LabCluster;
+import io.convoy.lab.servers.TestClusterSettings;
+import io.convoy.provision.NodeOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Permits and an operator's freeze on the real nodes of an {@link OrdersRig}. */
+final class PermitScenarios {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final String CLUSTER = "/clusters/" + DemoSource.CLUSTER;
+    private static final Map<String, String> REQUEST = Map.of("ttl", "20m", "purpose", "a slow job");
+
+    private final OrdersRig rig;
+    private final TestConvoy convoy;
+
+    PermitScenarios(OrdersRig rig) {
+        this.rig = rig;
+        this.convoy = rig.convoy();
+    }
+
+    /** Returns the path of the permit. */
+    String takePermit() {
+        JsonNode permit = await().atMost(PATIENCE)
+                .ignoreException(ApiRefusal.class)
+                .until(() -> convoy.client().post(CLUSTER + "/schema-permits", REQUEST), JsonNode::isObject);
+        return CLUSTER + "/schema-permits/" + permit.path("id").asText();
+    }
+
+    /** Waits until the status gives this reason, and checks that the permit is not renewed and no other is granted. */
+    void assertRefused(String permit, String reason) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        convoy.status().at("/schemaChanges/reason").asText())
+                .contains(reason));
+        assertThatThrownBy(() -> convoy.client().post(CLUSTER + "/schema-permits", REQUEST))
+                .hasMessageContaining(reason);
+        assertThatThrownBy(() -> convoy.client().put(permit, REQUEST)).hasMessageContaining(reason);
+    }
+
+    /** Returns once the nodes enforce the freeze. */
+    void freeze() {
+        convoy.client()
+                .put(
+                        CLUSTER + "/schema-freeze",
+                        Map.of(
+                                "reason",
+                                "disk swap",
+                                "until",
+                                Instant.now().plusSeconds(3600).toString()));
+        await().atMost(PATIENCE).until(() -> convoy.client()
+                .get(CLUSTER + "/schema-freeze")
+                .path("enforcedAt")
+                .isTextual());
+    }
+
+    void unfreeze() {
+        convoy.client().delete(CLUSTER + "/schema-freeze");
+    }
+
+    void aNodeWhoseStreamsCannotBeReadRefusesPermits(String node) {
+        String permit = takePermit();
+        TestJmx.invoke(node, "stopNativeTransport");
+        try {
+            assertRefused(permit, "streams cannot be read");
+        } finally {
+            TestJmx.invoke(node, "startNativeTransport");
+        }
+        await().atMost(PATIENCE).until(convoy::schemaChangesAllowed);
+        convoy.client().put(permit, REQUEST);
+        convoy.client().delete(permit);
+    }
+
+    /** In write survey mode the node stays JOINING after its streams have ended, so only gossip shows it. It never leaves again. */
+    void aBootstrapThatConvoyDidNotStartRefusesPermits(List<String> seeds, String datacenter) {
+        String permit = takePermit();
+        String address = seeds.get(0).replaceFirst("\\d+$", "9");
+        Map<String, String> settings = TestClusterSettings.of(DemoSource.CLUSTER.value(), seeds);
+        settings.put("auto_bootstrap", "true");
+        settings.put("-Dcassandra.write_survey", "true");
+        NodeOrder order = new NodeOrder(
+                DemoSource.CLUSTER,
+                "uninvited",
+                new NodeOrder.Placement(datacenter, "r1", Optional.empty()),
+                Optional.of(address),
+                "cassandra",
+                LabCluster.USUAL_VERSION,
+                settings);
+
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            rig.lab().provisioner().provide(order);
+            assertThat(convoy.status().at("/schemaChanges/reason").asText())
+                    .startsWith("1 of 4 nodes")
+                    .contains(address + " (JOINING");
+        });
+
+        assertRefused(permit, "nodes are not fully available");
+    }
+}
