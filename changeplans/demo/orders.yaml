@@ -18,6 +18,10 @@ findings:
     message: "It is on SimpleStrategy, which ignores datacenters."
     remedy: "Nothing to do: the plan changes it to NetworkTopologyStrategy{dc_old=3} before any node joins; every row stays on the nodes where it is."
   - severity: NOTE
+    subject: client application/java
+    message: "Driver: DataStax Java driver. Convoy cannot see its local datacenter or its contact points."
+    remedy: "Before the run, have its owner check that it names dc_old as its local datacenter. At the cutover both change to dc_new."
+  - severity: NOTE
     subject: settings
     message: "The new nodes inherit the old ones' settings, except for addresses, paths and the sizes that Cassandra derives from heap, cores and disks (memtables, caches, compactors)."
     remedy: "If the old nodes have tuned values there, choose the new ones in target.settings."
@@ -25,6 +29,10 @@ findings:
     subject: roles
     message: The superuser 'convoy_admin' remains after the run.
     remedy: Drop it when Convoy no longer manages this cluster.
+  - severity: NOTE
+    subject: quiet time
+    message: "Convoy lists only the clients that are connected now, and takes a few seconds without a request as the sign that all have moved. It misses a periodic job that does not run before the old replicas are withdrawn."
+    remedy: Set target.clientsQuiet to the period of the slowest job.
 facts:
   - name: observed
     value: "yes"
@@ -415,7 +423,20 @@ steps:
     why: "An order is only a request. A node with another authorizer, encryption, size limit or feature switch would open access, refuse requests or lose writes, so it must not get data."
     expected: PT10S
     limit: PT15M
-  - id: 160-replicate-system_distributed
+  - id: 160-check-empty-dc_new
+    phase: replication
+    title: Check that no client uses dc_new yet
+    apply:
+      step: check-empty-datacenter
+      datacenter: dc_new
+      followsLoginRepair: true
+      followsComparison: false
+    undo:
+      why: This step changes nothing.
+    why: "A driver without a local datacenter sends a share of its requests to the new nodes. Once they are replicas, and until the rebuild has ended, they answer \"not found\" without an error. Convoy keeps watching until dc_new is verified."
+    expected: PT10S
+    limit: PT24H
+  - id: 170-replicate-system_distributed
     phase: replication
     title: Replicate system_distributed to dc_new as well
     apply:
@@ -438,7 +459,7 @@ steps:
     why: "Cassandra itself writes here. Without replicas in dc_new, repairs and traces fail once the old datacenter is gone."
     expected: PT5S
     limit: PT15M
-  - id: 170-replicate-system_traces
+  - id: 180-replicate-system_traces
     phase: replication
     title: Replicate system_traces to dc_new as well
     apply:
@@ -461,7 +482,7 @@ steps:
     why: "Cassandra itself writes here. Without replicas in dc_new, repairs and traces fail once the old datacenter is gone."
     expected: PT5S
     limit: PT15M
-  - id: 180-replicate-archive
+  - id: 190-replicate-archive
     phase: replication
     title: Replicate archive to dc_new as well
     apply:
@@ -484,7 +505,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 190-replicate-customers
+  - id: 200-replicate-customers
     phase: replication
     title: Replicate customers to dc_new as well
     apply:
@@ -507,7 +528,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 200-replicate-orders
+  - id: 210-replicate-orders
     phase: replication
     title: Replicate orders to dc_new as well
     apply:
@@ -530,7 +551,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 210-replicate-scratch
+  - id: 220-replicate-scratch
     phase: replication
     title: Replicate scratch to dc_new as well
     apply:
@@ -553,7 +574,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 220-replicate-witness
+  - id: 230-replicate-witness
     phase: replication
     title: Replicate witness to dc_new as well
     apply:
@@ -576,7 +597,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 230-freeze-schema
+  - id: 240-freeze-schema
     phase: freeze
     title: Block DROP and TRUNCATE of tables
     apply:
@@ -591,7 +612,7 @@ steps:
     why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed."
     expected: PT1M
     limit: PT6H
-  - id: 240-rebuild-dc_new
+  - id: 250-rebuild-dc_new
     phase: rebuild
     title: Copy every range to dc_new
     apply:
@@ -615,7 +636,7 @@ steps:
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
-  - id: 250-release-schema
+  - id: 260-release-schema
     phase: release
     title: Allow DROP and TRUNCATE again
     apply:
@@ -625,7 +646,7 @@ steps:
     why: Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both datacenters.
     expected: PT1M
     limit: PT15M
-  - id: 260-verify-dc_new
+  - id: 270-verify-dc_new
     phase: verification
     title: Compare dc_new with dc_old
     apply:
@@ -644,11 +665,12 @@ steps:
         step: prove-no-clients
         datacenter: dc_new
         apart: PT10S
+        allowsIdlePools: true
       why: "This check has nothing to undo. But from here on a rollback removes replicas from dc_new, so it first checks that no client is left there."
     why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
     expected: PT30S
     limit: PT15M
-  - id: 270-check-consistency
+  - id: 280-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
     apply:
@@ -660,7 +682,7 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 280-cutover
+  - id: 290-cutover
     phase: cutover
     title: Move all clients from dc_old to dc_new
     apply:
@@ -674,19 +696,20 @@ steps:
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
-  - id: 290-prove-no-clients-dc_old
+  - id: 300-prove-no-clients-dc_old
     phase: cutover
     title: Check that no client is left on dc_old
     apply:
       step: prove-no-clients
       datacenter: dc_old
       apart: PT10S
+      allowsIdlePools: true
     undo:
       why: This step changes nothing.
-    why: "A forgotten client keeps working until the old nodes stop, and then fails. Two checks without any connection or request on the old nodes show that no client is left."
+    why: "A forgotten client keeps working until the old replicas are withdrawn, and then fails. The request counters also show a client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn."
     expected: PT20S
     limit: PT24H
-  - id: 300-deliver-hints-dc_old
+  - id: 310-deliver-hints-dc_old
     phase: cutover
     title: Wait until dc_old has delivered its hints
     apply:
@@ -697,7 +720,7 @@ steps:
     why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
     expected: PT40S
     limit: PT24H
-  - id: 310-verify-again-dc_new
+  - id: 320-verify-again-dc_new
     phase: cutover
     title: Compare dc_new with dc_old again
     apply:
@@ -717,7 +740,7 @@ steps:
     why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
-  - id: 320-point-of-no-return
+  - id: 330-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -728,7 +751,7 @@ steps:
     why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 330-shrink-system_auth
+  - id: 340-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -744,7 +767,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 340-withdraw-system_distributed
+  - id: 350-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -759,7 +782,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 350-withdraw-system_traces
+  - id: 360-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -774,7 +797,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 360-withdraw-archive
+  - id: 370-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -789,7 +812,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 370-withdraw-customers
+  - id: 380-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -804,7 +827,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 380-withdraw-orders
+  - id: 390-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -819,7 +842,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 390-withdraw-scratch
+  - id: 400-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -834,7 +857,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 400-withdraw-witness
+  - id: 410-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -849,7 +872,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 410-decommission-127.1.1.1
+  - id: 420-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -862,7 +885,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 420-decommission-127.1.1.2
+  - id: 430-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -875,7 +898,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 430-decommission-127.1.1.3
+  - id: 440-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -888,7 +911,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 440-withdraw-system_auth
+  - id: 450-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -903,7 +926,7 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 450-retire-dc_old
+  - id: 460-retire-dc_old
     phase: retirement
     title: Stop and delete the 3 nodes of dc_old
     apply:
@@ -928,7 +951,7 @@ steps:
     why: "A decommissioned node's process keeps running and must be stopped. If it were ever started again with its data, it would come back with outdated rows."
     expected: PT2M
     limit: PT15M
-  - id: 460-forget-rebuild-dc_new
+  - id: 470-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -939,7 +962,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 470-check-seeds
+  - id: 480-check-seeds
     phase: aftercare
     title: Check the seeds and auto_bootstrap of all nodes
     apply:

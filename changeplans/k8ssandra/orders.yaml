@@ -26,9 +26,17 @@ findings:
     message: "Convoy cannot see whether the new pods reach the old ones on the storage port (7000, or 7001 with encryption), and the other way round."
     remedy: "Try it from a pod of the new side before you approve: nc -vz 127.1.1.1 7000"
   - severity: NOTE
+    subject: client application/java
+    message: "Driver: DataStax Java driver. Convoy cannot see its local datacenter or its contact points."
+    remedy: "Before the run, have its owner check that it names dc_old as its local datacenter. At the cutover both change to dc_new."
+  - severity: NOTE
     subject: roles
     message: The superuser 'convoy_admin' remains after the run.
     remedy: Drop it when Convoy no longer manages this cluster.
+  - severity: NOTE
+    subject: quiet time
+    message: "Convoy lists only the clients that are connected now, and takes a few seconds without a request as the sign that all have moved. It misses a periodic job that does not run before the old replicas are withdrawn."
+    remedy: Set target.clientsQuiet to the period of the slowest job.
 facts:
   - name: kubernetes.old
     value: orders/orders of context old
@@ -599,7 +607,20 @@ steps:
     why: "An order is only a request. A node with another authorizer, encryption, size limit or feature switch would open access, refuse requests or lose writes, so it must not get data."
     expected: PT10S
     limit: PT15M
-  - id: 270-replicate-system_distributed
+  - id: 270-check-empty-dc_new
+    phase: replication
+    title: Check that no client uses dc_new yet
+    apply:
+      step: check-empty-datacenter
+      datacenter: dc_new
+      followsLoginRepair: true
+      followsComparison: false
+    undo:
+      why: This step changes nothing.
+    why: "A driver without a local datacenter sends a share of its requests to the new nodes. Once they are replicas, and until the rebuild has ended, they answer \"not found\" without an error. Convoy keeps watching until dc_new is verified."
+    expected: PT10S
+    limit: PT24H
+  - id: 280-replicate-system_distributed
     phase: replication
     title: Replicate system_distributed to dc_new as well
     apply:
@@ -615,7 +636,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 280-replicate-system_traces
+  - id: 290-replicate-system_traces
     phase: replication
     title: Replicate system_traces to dc_new as well
     apply:
@@ -631,7 +652,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 290-replicate-archive
+  - id: 300-replicate-archive
     phase: replication
     title: Replicate archive to dc_new as well
     apply:
@@ -654,7 +675,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 300-replicate-customers
+  - id: 310-replicate-customers
     phase: replication
     title: Replicate customers to dc_new as well
     apply:
@@ -677,7 +698,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 310-replicate-orders
+  - id: 320-replicate-orders
     phase: replication
     title: Replicate orders to dc_new as well
     apply:
@@ -700,7 +721,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 320-replicate-scratch
+  - id: 330-replicate-scratch
     phase: replication
     title: Replicate scratch to dc_new as well
     apply:
@@ -723,7 +744,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 330-replicate-witness
+  - id: 340-replicate-witness
     phase: replication
     title: Replicate witness to dc_new as well
     apply:
@@ -746,7 +767,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 340-freeze-schema
+  - id: 350-freeze-schema
     phase: freeze
     title: Block DROP and TRUNCATE of tables
     apply:
@@ -761,7 +782,7 @@ steps:
     why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed."
     expected: PT1M
     limit: PT6H
-  - id: 350-rebuild-dc_new
+  - id: 360-rebuild-dc_new
     phase: rebuild
     title: Copy every range to dc_new
     apply:
@@ -785,7 +806,7 @@ steps:
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
-  - id: 360-release-schema
+  - id: 370-release-schema
     phase: release
     title: Allow DROP and TRUNCATE again
     apply:
@@ -795,7 +816,7 @@ steps:
     why: Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both datacenters.
     expected: PT1M
     limit: PT15M
-  - id: 370-verify-dc_new
+  - id: 380-verify-dc_new
     phase: verification
     title: Compare dc_new with dc_old
     apply:
@@ -814,11 +835,12 @@ steps:
         step: prove-no-clients
         datacenter: dc_new
         apart: PT10S
+        allowsIdlePools: true
       why: "This check has nothing to undo. But from here on a rollback removes replicas from dc_new, so it first checks that no client is left there."
     why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
     expected: PT30S
     limit: PT15M
-  - id: 380-check-consistency
+  - id: 390-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
     apply:
@@ -830,7 +852,7 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 390-cutover
+  - id: 400-cutover
     phase: cutover
     title: Move all clients from dc_old to dc_new
     apply:
@@ -844,19 +866,20 @@ steps:
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
-  - id: 400-prove-no-clients-dc_old
+  - id: 410-prove-no-clients-dc_old
     phase: cutover
     title: Check that no client is left on dc_old
     apply:
       step: prove-no-clients
       datacenter: dc_old
       apart: PT10S
+      allowsIdlePools: true
     undo:
       why: This step changes nothing.
-    why: "A forgotten client keeps working until the old nodes stop, and then fails. Two checks without any connection or request on the old nodes show that no client is left."
+    why: "A forgotten client keeps working until the old replicas are withdrawn, and then fails. The request counters also show a client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn."
     expected: PT20S
     limit: PT24H
-  - id: 410-deliver-hints-dc_old
+  - id: 420-deliver-hints-dc_old
     phase: cutover
     title: Wait until dc_old has delivered its hints
     apply:
@@ -867,7 +890,7 @@ steps:
     why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
     expected: PT40S
     limit: PT24H
-  - id: 420-verify-again-dc_new
+  - id: 430-verify-again-dc_new
     phase: cutover
     title: Compare dc_new with dc_old again
     apply:
@@ -887,7 +910,7 @@ steps:
     why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
-  - id: 430-point-of-no-return
+  - id: 440-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -898,7 +921,7 @@ steps:
     why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 440-detach-orders
+  - id: 450-detach-orders
     phase: retirement
     title: Remove the old datacenters from orders
     apply:
@@ -909,7 +932,7 @@ steps:
     why: "As long as externalDatacenters names dc_old, the new operator gives it back its replicas of system_auth after every change."
     expected: PT10S
     limit: PT15M
-  - id: 450-shrink-system_auth
+  - id: 460-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -925,7 +948,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 460-withdraw-system_distributed
+  - id: 470-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -940,7 +963,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 470-withdraw-system_traces
+  - id: 480-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -955,7 +978,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 480-withdraw-archive
+  - id: 490-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -970,7 +993,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 490-withdraw-customers
+  - id: 500-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -985,7 +1008,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 500-withdraw-orders
+  - id: 510-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -1000,7 +1023,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 510-withdraw-scratch
+  - id: 520-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -1015,7 +1038,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 520-withdraw-witness
+  - id: 530-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -1030,7 +1053,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 530-decommission-127.1.1.1
+  - id: 540-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -1043,7 +1066,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 540-decommission-127.1.1.2
+  - id: 550-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -1056,7 +1079,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 550-decommission-127.1.1.3
+  - id: 560-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1069,7 +1092,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 560-withdraw-system_auth
+  - id: 570-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1084,7 +1107,7 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 570-retire-orders
+  - id: 580-retire-orders
     phase: retirement
     title: Mark the old K8ssandraCluster orders for deletion
     apply:
@@ -1107,7 +1130,7 @@ steps:
     why: "Its operators are still paused, so the deletion waits for them. When they run again, it is the first thing that they see; otherwise they would start the nodes anew, with outdated rows."
     expected: PT10S
     limit: PT15M
-  - id: 580-resume-operators
+  - id: 590-resume-operators
     phase: retirement
     title: Let the operators of the old side run again
     apply:
@@ -1122,7 +1145,7 @@ steps:
     why: "Only they can remove what they have made: a deletion waits for their finalizers."
     expected: PT30S
     limit: PT15M
-  - id: 590-clear-orders
+  - id: 600-clear-orders
     phase: retirement
     title: Wait until nothing is left of orders
     apply:
@@ -1135,7 +1158,7 @@ steps:
     why: "The volumes were protected at the beginning. Their data is outdated now, and costs money."
     expected: PT3M
     limit: PT168H
-  - id: 600-forget-rebuild-dc_new
+  - id: 610-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1146,7 +1169,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 610-await-reaper
+  - id: 620-await-reaper
     phase: aftercare
     title: Wait until Reaper runs on the new side
     apply:

@@ -4,6 +4,7 @@
 shop.py create ADDRESS DATACENTER          creates the schema, the roles and the rows from before the move
 shop.py write ADDRESS DATACENTER LEDGER    writes and reads until SIGTERM, and appends each acknowledged id to LEDGER
 shop.py dump ADDRESS DATACENTER            prints every row, read through that one node
+shop.py job ADDRESS DATACENTER             connects briefly and sends one write to shop.carts through that one node
 shop.py tokens ADDRESS DATACENTER          prints how many tokens the node has
 shop.py login ADDRESS DATACENTER [ROLE]    reads a row as the role, or without a login
 """
@@ -67,6 +68,7 @@ def create(address, datacenter):
     for statement in (
         f"CREATE KEYSPACE shop WITH replication = {replication}",
         "CREATE TABLE shop.orders (id text PRIMARY KEY, item text)",
+        "CREATE TABLE shop.carts (id text PRIMARY KEY)",
         f"CREATE ROLE admin WITH LOGIN = true AND SUPERUSER = true AND PASSWORD = '{PASSWORDS['admin']}'",
         f"CREATE ROLE shop WITH LOGIN = true AND PASSWORD = '{PASSWORDS['shop']}'",
         f"CREATE ROLE billing WITH LOGIN = true AND PASSWORD = '{PASSWORDS['billing']}' AND {local_access}",
@@ -107,6 +109,12 @@ def dump(address, _datacenter):
         print(f"{row.id}={row.item}")
 
 
+def job(address, _datacenter):
+    session = connect(address, "shop", WhiteListRoundRobinPolicy([address]))
+    session.execute("DELETE FROM shop.carts WHERE id = 'expired'")
+    session.cluster.shutdown()
+
+
 def tokens(address, _datacenter):
     session = connect(address, "shop", WhiteListRoundRobinPolicy([address]))
     print(len(session.execute("SELECT tokens FROM system.local").one().tokens))
@@ -118,4 +126,5 @@ def login(address, datacenter, role=None):
 
 
 if __name__ == "__main__":
-    {"create": create, "write": write, "dump": dump, "tokens": tokens, "login": login}[sys.argv[1]](*sys.argv[2:])
+    commands = {"create": create, "write": write, "dump": dump, "job": job, "tokens": tokens, "login": login}
+    commands[sys.argv[1]](*sys.argv[2:])

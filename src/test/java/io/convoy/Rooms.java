@@ -75,6 +75,7 @@ final class Rooms {
             cassandra.rows            model link
             cassandra.marks           model link
             cassandra.verify          model link ring rows marks
+            cassandra.clients         model link ring
             cassandra.nodes           model link ring settings
             cassandra.watch           model link ring preflight planning
             kafka.model

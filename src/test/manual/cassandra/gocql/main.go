@@ -1,6 +1,8 @@
 // Command gocql writes and reads until SIGTERM, and appends each acknowledged id to a ledger.
 //
-// Usage: gocql ADDRESS DATACENTER LEDGER
+// Usage: gocql POLICY ADDRESS DATACENTER LEDGER
+//
+// POLICY is "filtered" (a local datacenter and a host filter), "local" (no host filter) or "default" (neither; it only reads).
 package main
 
 import (
@@ -21,15 +23,24 @@ import (
 const oldRows = 500
 
 func main() {
-	address, datacenter, ledgerPath := os.Args[1], os.Args[2], os.Args[3]
+	policy, address, datacenter, ledgerPath := os.Args[1], os.Args[2], os.Args[3], os.Args[4]
 	running, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
 
 	cluster := gocql.NewCluster(address)
 	cluster.Authenticator = gocql.PasswordAuthenticator{Username: "shop", Password: "shop-secret"}
 	cluster.Consistency = gocql.LocalQuorum
-	cluster.PoolConfig.HostSelectionPolicy = gocql.TokenAwareHostPolicy(gocql.DCAwareRoundRobinPolicy(datacenter))
-	cluster.HostFilter = gocql.DataCentreHostFilter(datacenter)
+	request := writeAndRead
+	if policy == "default" {
+		request = read
+		// The default of a minute would only make the test longer.
+		cluster.ReconnectInterval = time.Second
+	} else {
+		cluster.PoolConfig.HostSelectionPolicy = gocql.TokenAwareHostPolicy(gocql.DCAwareRoundRobinPolicy(datacenter))
+	}
+	if policy == "filtered" {
+		cluster.HostFilter = gocql.DataCentreHostFilter(datacenter)
+	}
 	cluster.Timeout, cluster.ConnectTimeout = 30*time.Second, 30*time.Second
 	session, err := cluster.CreateSession()
 	if err != nil {
@@ -44,7 +55,7 @@ func main() {
 	defer ledger.Close()
 
 	for running.Err() == nil {
-		if err := writeAndRead(session, ledger); err != nil {
+		if err := request(session, ledger); err != nil {
 			fmt.Println("FAILED", err)
 		}
 		time.Sleep(100 * time.Millisecond)
@@ -59,6 +70,10 @@ func writeAndRead(session *gocql.Session, ledger *os.File) error {
 	if _, err := fmt.Fprintln(ledger, key); err != nil {
 		return err
 	}
+	return read(session, ledger)
+}
+
+func read(session *gocql.Session, _ *os.File) error {
 	var item string
 	oldKey := fmt.Sprintf("old-%d", rand.Intn(oldRows))
 	err := session.Query("SELECT item FROM shop.orders WHERE id = ?", oldKey).Scan(&item)

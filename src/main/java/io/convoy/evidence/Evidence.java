@@ -63,6 +63,7 @@ record Evidence(
     private static final Set<String> CHECKS = Set.of(
             "preflight",
             "check-consistency",
+            "check-empty-datacenter",
             "verify-settings",
             "check-ownership",
             "check-seeds",

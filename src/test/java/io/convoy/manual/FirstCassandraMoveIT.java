@@ -30,12 +30,14 @@ class FirstCassandraMoveIT {
         ExampleTools.requireOpenTofu(shell);
         ShopClients.build(shell);
         List<String> acknowledged = new ArrayList<>(startOldCluster());
-        ShopClients oldClients = ShopClients.start(shell, OLD_NODES.get(0), OLD_DATACENTER);
+        ShopClients oldClients = ShopClients.start(shell, OLD_NODES.get(0), OLD_DATACENTER, "filtered");
         shell.replace("10.2.", "127.72.");
         shell.replace(
                 "/var/lib/cassandra", host("${node.address}").resolve("data").toString());
         Walkthrough page = shell.follow("docs/first-migration.md", "Before you start", "Cassandra");
         RunObserver run = new RunObserver(shell, "orders");
+        StrayClients strays = new StrayClients(shell, run, softly);
+        strays.startReaderWithDefaultPolicy(OLD_NODES.get(0));
 
         page.runThrough("cp -r");
         ExampleTools.writeSiteFiles(shell, "cassandra/service");
@@ -43,17 +45,21 @@ class FirstCassandraMoveIT {
         softly.assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
         page.runThrough("convoy wave start");
 
+        strays.assertReaderStopsTheRunBeforeItMissesARow();
+        strays.runJobDuringTheRebuild(NEW_NODES.get(0));
         run.awaitStep("-cutover");
+        strays.assertEvidenceHasTheReaderAndTheJob();
         softly.assertThat(page.runThrough("convoy today")).contains("orders");
         assertNewNodesRunTheWrittenFiles();
         assertToolsAcceptTheWrittenVariables();
         page.runUpTo("convoy answer");
         oldClients.awaitMoreWrites();
-        ShopClients newClients = ShopClients.start(shell, NEW_NODES.get(0), NEW_DATACENTER);
+        ShopClients newClients = ShopClients.start(shell, NEW_NODES.get(0), NEW_DATACENTER, "local");
         oldClients.stop();
         page.runThrough("convoy answer");
 
         String pointOfNoReturn = run.awaitStep("-point-of-no-return");
+        strays.assertLateJobStopsThePointOfNoReturn(OLD_NODES.get(0));
         softly.assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
         shell.replace("290-point-of-no-return", pointOfNoReturn);
         softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");

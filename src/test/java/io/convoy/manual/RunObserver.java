@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,21 @@ final class RunObserver {
                 .until(this::explain, explanation -> explanation.contains(text));
     }
 
+    void awaitState(String state) {
+        await("the state " + state)
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(200))
+                .until(
+                        () -> get("/runs?limit=1&cluster=" + cluster)
+                                .at("/items/0/state")
+                                .asText(),
+                        state::equals);
+    }
+
+    JsonNode readEvidence() throws IOException {
+        return get("/clusters/" + cluster + "/evidence");
+    }
+
     private String explain() throws IOException {
         JsonNode explanation = get("/clusters/" + cluster + "/explain");
         String text = explanation.path("reason").asText() + " " + explanation.path("instructions");
@@ -73,7 +89,9 @@ final class RunObserver {
     }
 
     private JsonNode get(String path) throws IOException {
-        try (InputStream body = URI.create(apiUrl + path).toURL().openStream()) {
+        URLConnection request = URI.create(apiUrl + path).toURL().openConnection();
+        request.setRequestProperty("Accept", "application/json");
+        try (InputStream body = request.getInputStream()) {
             return JSON.readTree(body);
         }
     }

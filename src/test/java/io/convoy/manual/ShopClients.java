@@ -33,10 +33,14 @@ final class ShopClients {
                 "cd \"$TEST_SCRIPTS/cassandra/gocql\" && CGO_ENABLED=0 go build -buildvcs=false -o \"$TEST_ROOT/gocql\"");
     }
 
-    /** Returns when the cluster has acknowledged a write of each client. */
-    static ShopClients start(OperatorShell shell, String contactPoint, String datacenter) {
+    /**
+     * Returns when the cluster has acknowledged a write of each client.
+     *
+     * @param gocqlPolicy {@code filtered}, or {@code local} for one that keeps its connections to all nodes
+     */
+    static ShopClients start(OperatorShell shell, String contactPoint, String datacenter, String gocqlPolicy) {
         ShopClients clients = new ShopClients(shell, datacenter);
-        clients.launch("gocql", "\"$TEST_ROOT/gocql\" " + contactPoint);
+        clients.launch("gocql", "\"$TEST_ROOT/gocql\" " + gocqlPolicy + " " + contactPoint);
         clients.launch("python", SHOP + "write " + contactPoint);
         clients.awaitMoreWrites();
         return clients;
@@ -59,13 +63,17 @@ final class ShopClients {
 
     void stop() throws IOException {
         for (String driver : DRIVERS) {
-            ProcessHandle client = ProcessHandle.of(
-                            Long.parseLong(Files.readString(pidFile(driver)).strip()))
-                    .orElseThrow(() -> new AssertionError("The client ended early; see " + file(driver, "log")));
-            client.destroy();
-            // A process that has ended has no command, even if no parent has collected it yet.
-            await().atMost(PATIENCE).until(() -> client.info().command().isEmpty());
+            stop(pidFile(driver), file(driver, "log"));
         }
+    }
+
+    static void stop(Path pidFile, Path log) throws IOException {
+        ProcessHandle client = ProcessHandle.of(
+                        Long.parseLong(Files.readString(pidFile).strip()))
+                .orElseThrow(() -> new AssertionError("The client ended early; see " + log));
+        client.destroy();
+        // A process that has ended has no command, even if no parent has collected it yet.
+        await().atMost(PATIENCE).until(() -> client.info().command().isEmpty());
     }
 
     List<String> acknowledgedIds() throws IOException {

@@ -2,6 +2,7 @@ package io.convoy.cassandra.link;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.convoy.base.ByteSize;
+import io.convoy.cassandra.model.ClientDriver;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.inventory.model.Endpoint;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,8 +22,12 @@ import java.util.stream.Stream;
 /** What one node knows of itself alone: virtual tables, and the ranges that it remembers to have streamed. */
 public final class NodeViews {
 
-    private static final List<String> COORDINATED =
-            List.of("coordinator_read_latency", "coordinator_scan_latency", "coordinator_write_latency");
+    /** What a coordinator counts separately for each table. */
+    public enum RequestKind {
+        READ,
+        SCAN,
+        WRITE
+    }
 
     private final CqlNode node;
 
@@ -57,9 +63,10 @@ public final class NodeViews {
                         row -> Optional.ofNullable(row.getString("value"))));
     }
 
-    /** Client connections but Convoy's own. */
+    /** Client connections but Convoy's own. One that has not logged in, such as a TCP health check, can send no query and is left out. */
     public List<Client> clients() {
         return node.rows("SELECT * FROM system_views.clients").stream()
+                .filter(row -> "ready".equals(row.getString("connection_stage")))
                 .map(Client::of)
                 .filter(client -> !client.isConvoy())
                 .toList();
@@ -94,28 +101,21 @@ public final class NodeViews {
                 .toList();
     }
 
-    /** How many requests for each table of customers this node has coordinated since it was started. */
-    public Map<String, Long> coordinatedRequests() {
-        return COORDINATED.stream()
-                .flatMap(
-                        view -> node.rows("SELECT keyspace_name, table_name, count FROM system_views." + view).stream())
-                .filter(row -> !String.valueOf(row.getString("keyspace_name")).startsWith("system"))
+    /** How many requests this node has coordinated since it was started, by {@code keyspace.table}; those without any are left out. */
+    public Map<String, Long> coordinated(RequestKind kind) {
+        String view = "coordinator_" + kind.name().toLowerCase(Locale.ROOT) + "_latency";
+        return node.rows("SELECT keyspace_name, table_name, count FROM system_views." + view).stream()
+                .filter(row -> row.getLong("count") > 0)
                 .collect(Collectors.toMap(
                         row -> row.getString("keyspace_name") + "." + row.getString("table_name"),
                         row -> row.getLong("count"),
                         Long::sum));
     }
 
-    /** Reads and writes of Cassandra's own keyspaces that this node has coordinated, as {@code Read-system_auth}. */
-    Map<String, Long> ownRequests() {
-        Map<String, Long> own = new HashMap<>();
-        Map.of("Read-", "coordinator_read_latency", "Write-", "coordinator_write_latency")
-                .forEach((verb, view) -> node.rows("SELECT keyspace_name, count FROM system_views." + view).stream()
-                        .filter(row ->
-                                String.valueOf(row.getString("keyspace_name")).startsWith("system"))
-                        .forEach(row ->
-                                own.merge(verb + row.getString("keyspace_name"), row.getLong("count"), Long::sum)));
-        return own;
+    /** Whether any connection is logged in as this role, Convoy's own included. */
+    boolean isConnected(String role) {
+        return node.rows("SELECT username FROM system_views.clients").stream()
+                .anyMatch(row -> role.equals(row.getString("username")));
     }
 
     /** Ranges that the node remembers to have received, by keyspace. */
@@ -163,7 +163,7 @@ public final class NodeViews {
                     Objects.requireNonNull(row.getInetAddress("address")).getHostAddress(),
                     row.getInt("port"),
                     Objects.requireNonNullElse(row.getString("username"), "anonymous"),
-                    Objects.requireNonNullElse(row.getString("driver_name"), "an unknown driver") + " "
+                    Objects.requireNonNullElse(row.getString("driver_name"), ClientDriver.NO_NAME) + " "
                             + Objects.requireNonNullElse(row.getString("driver_version"), ""),
                     row.getLong("request_count"),
                     options.getOrDefault("APPLICATION_NAME", ""));

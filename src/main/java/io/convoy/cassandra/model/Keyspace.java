@@ -28,6 +28,11 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
         return tables.stream().filter(Table::view).map(Table::name).sorted().toList();
     }
 
+    /** Whether Cassandra keeps this keyspace for itself, replicated or not. */
+    public static boolean isSystem(String name) {
+        return name.equals("system") || name.startsWith("system_");
+    }
+
     public boolean isSystem() {
         return name.startsWith("system_");
     }

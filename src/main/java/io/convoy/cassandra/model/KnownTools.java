@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  */
 public record KnownTools(List<String> names, List<String> keyspaces) {
 
+    public static final KnownTools NONE = new KnownTools(List.of(), List.of());
+
     public KnownTools {
         names = List.copyOf(names);
         keyspaces = List.copyOf(keyspaces);
@@ -24,6 +26,11 @@ public record KnownTools(List<String> names, List<String> keyspaces) {
     /** Whether a table, named with its keyspace as in {@code reaper_db.leader}, is one of their own. */
     public boolean own(String table) {
         return keyspaces.contains(table.substring(0, Math.max(0, table.indexOf('.'))));
+    }
+
+    /** Whether a keyspace belongs to applications, and neither to Cassandra nor to a tool. */
+    public boolean isUserKeyspace(String keyspace) {
+        return !Keyspace.isSystem(keyspace) && !keyspaces.contains(keyspace);
     }
 
     private static boolean isMeant(String name, String text) {

@@ -69,7 +69,7 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
     private static List<String> told(List<ClientConnection> clients) {
         Map<String, TreeSet<String>> addresses = new TreeMap<>();
         clients.forEach(client -> addresses
-                .computeIfAbsent(client.username() + ", " + client.driver().strip(), who -> new TreeSet<>())
+                .computeIfAbsent(client.username() + ", " + client.driver(), who -> new TreeSet<>())
                 .add(client.client()));
         return addresses.entrySet().stream()
                 .map(who -> who.getKey() + ", from " + String.join(", ", who.getValue()))

@@ -21,10 +21,6 @@ import java.util.Optional;
  */
 final class ClientMove {
 
-    private static final String FORGOTTEN =
-            "A forgotten client keeps working until the old nodes stop, and then fails. Two checks without any"
-                    + " connection or request on the old nodes show that no client is left.";
-
     private final DatacenterMigration move;
     private final PlanningPolicy policy;
     private final String source;
@@ -38,7 +34,7 @@ final class ClientMove {
     }
 
     List<StepDraft> steps() {
-        StepDraft proof = CutoverPhase.proof("prove-no-clients-", source, FORGOTTEN);
+        StepDraft proof = ClientSteps.proveMoved(move);
         if (!move.hasTransactions()) {
             return List.of(go(), proof);
         }
@@ -134,8 +130,7 @@ final class ClientMove {
     }
 
     private StepDraft proofOfStandstill() {
-        return CutoverPhase.proof(
-                        "prove-standstill-",
+        return ClientSteps.proveStandstill(
                         source,
                         "The first client may start on " + target + " only after the last one has left " + source + ".")
                 .undoneBy(

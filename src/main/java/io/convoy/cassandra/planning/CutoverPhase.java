@@ -6,7 +6,6 @@ import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.ExtendRoles;
-import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
@@ -74,19 +73,6 @@ final class CutoverPhase {
                 .because("Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by"
                         + " the old nodes and a single new one. Once the old nodes have left, a quorum"
                         + " read of the new ones may miss it.")
-                .notUndone("This step changes nothing.");
-    }
-
-    /** Nobody is left on the source, seen twice. */
-    static StepDraft proof(String word, String source, String why) {
-        return StepDraft.of(
-                        PHASE,
-                        word + source,
-                        "Check that no client is left on " + source,
-                        new ProveNoClients(source, APART),
-                        APART.multipliedBy(2))
-                .within(Duration.ofDays(1))
-                .because(why)
                 .notUndone("This step changes nothing.");
     }
 

@@ -7,7 +7,6 @@ import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.FreezeSchema;
-import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.plan.model.CassandraStep.RepairViews;
@@ -122,9 +121,10 @@ final class RebuildPhase {
                         + " system_traces are left out, because every repair writes to them. "
                         + pace.comparisonReckoned(move))
                 .undoneBy(
-                        new ProveNoClients(target, CutoverPhase.APART),
+                        ClientSteps.noClientsOn(target, move),
                         "This check has nothing to undo. But from here on a rollback removes replicas from " + target
-                                + ", so it first checks that no client is left there.");
+                                + ", so it first checks that no client is left there.")
+                .within(ClientSteps.limitWithQuietTime(StepDraft.limit(pace.comparison(move)), move));
     }
 
     /** system_auth is complete already: its repair could not wait. */

@@ -38,6 +38,7 @@ final class ReplicationPhase {
         if (isFirstBatch) {
             steps.addAll(SettingsSteps.afterRoles(move, PHASE));
         }
+        ClientSteps.checkEmpty(move, isFirstBatch, PHASE).ifPresent(steps::add);
         pending.stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())
                 .map(this::replicate)

@@ -20,7 +20,8 @@ public final class ClientChecks {
     static final List<PreflightCheck> ALL = List.of(
             ClientChecks::notKnown,
             (move, topology) -> crossing(topology.habits(), move.source()),
-            ClientChecks::transactions);
+            ClientChecks::transactions,
+            ClientList::describe);
 
     private static final int NODES_NAMED = 5;
 
@@ -85,19 +86,31 @@ public final class ClientChecks {
     }
 
     private static Stream<Finding> transactions(DatacenterMigration move, Topology topology) {
-        Map<String, Long> nodes = topology.habits().transactions();
-        if (nodes.isEmpty()) {
-            return Stream.empty();
+        return topology.habits().transactionKeyspaces().stream().map(keyspace -> transactions(move, keyspace));
+    }
+
+    private static Finding transactions(DatacenterMigration move, String keyspace) {
+        String waiver = "transactions:" + keyspace;
+        String message = "Clients have used lightweight transactions in "
+                + (keyspace.equals(ClientHabits.UNKNOWN_KEYSPACE)
+                        ? "a keyspace that no replica remembers"
+                        : "the keyspace " + keyspace)
+                + " since a node was started. At LOCAL_SERIAL each datacenter decides these on its own: with one IF NOT EXISTS in each,"
+                + " both may succeed.";
+        if (move.isWaived(waiver)) {
+            return PreflightCheck.note(
+                    "clients",
+                    message + " The inventory waives " + waiver + ", so they cause no downtime.",
+                    "Make sure that they never run in both datacenters at the same time.");
         }
-        String message = "Clients use lightweight transactions (" + named(nodes)
-                + "). At LOCAL_SERIAL each datacenter decides these on its own: with one IF NOT EXISTS in each, both"
-                + " may succeed.";
         String remedy = move.replaces()
-                ? "Prepare for a downtime: the plan moves all clients at once. They stop, Convoy checks that none is"
-                        + " left on " + move.source() + ", and then they start on " + move.targetName()
-                        + ". In between the applications are down."
+                ? "Prepare for a downtime: the plan moves all clients at once. They stop, Convoy checks that none is left on "
+                        + move.source() + ", and then they start on " + move.targetName()
+                        + ". If these transactions never run in both datacenters at the same time, like a schema tool's lock, add "
+                        + waiver
+                        + " to target.waivers instead."
                 : "Keep all clients that use them in " + move.source() + ".";
-        return Stream.of(PreflightCheck.warning("clients", message, remedy));
+        return PreflightCheck.warning("clients", message, remedy);
     }
 
     private static String counted(Map<String, Long> nodes) {

@@ -14,6 +14,7 @@ import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.KeyspaceWish;
 import io.convoy.inventory.model.Target.TargetDatacenter;
 import io.convoy.plan.model.PlannedNode;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +107,21 @@ public record DatacenterMigration(
 
     /** Whether clients may use lightweight transactions: each datacenter decides these by itself, so all clients move at once. */
     public boolean hasTransactions() {
-        return observed.filter(topology -> !topology.habits().transactions().isEmpty())
+        return observed.stream()
+                .flatMap(topology -> topology.habits().transactionKeyspaces().stream())
+                .anyMatch(keyspace -> !isWaived("transactions:" + keyspace));
+    }
+
+    /** Whether the inventory waives this name, for example {@code transactions:locks}. */
+    boolean isWaived(String name) {
+        return cluster.target()
+                .filter(target -> target.waivers().containsKey(name))
                 .isPresent();
+    }
+
+    /** How long a datacenter must be without requests before it is given up, if the inventory says so. */
+    public Optional<Duration> clientsQuiet() {
+        return cluster.target().flatMap(target -> target.clients().quiet());
     }
 
     /** The ring's members in one datacenter, rack by rack; none where nobody could look. */

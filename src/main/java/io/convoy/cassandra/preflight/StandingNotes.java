@@ -34,6 +34,13 @@ final class StandingNotes {
                     "The superuser '" + policy.superuser() + "' remains after the run.",
                     "Drop it when Convoy no longer manages this cluster."));
         }
+        if (move.replaces() && move.clientsQuiet().isEmpty()) {
+            notes.add(PreflightCheck.note(
+                    "quiet time",
+                    "Convoy lists only the clients that are connected now, and takes a few seconds without a request as the sign that all have"
+                            + " moved. It misses a periodic job that does not run before the old replicas are withdrawn.",
+                    "Set target.clientsQuiet to the period of the slowest job."));
+        }
         return notes;
     }
 }

@@ -8,10 +8,12 @@ import io.convoy.cassandra.link.NodeAnswers;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.model.ClientConnection;
+import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.cassandra.settings.SettingKeys;
 import io.convoy.inventory.model.Cluster;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +34,16 @@ public final class TopologyObserver implements TopologySource {
 
     private final CassandraConnections links;
 
+    private final KnownTools tools;
+
     public TopologyObserver(CassandraConnections links) {
+        this(links, KnownTools.NONE);
+    }
+
+    @Inject
+    public TopologyObserver(CassandraConnections links, KnownTools tools) {
         this.links = links;
+        this.tools = tools;
     }
 
     @Override
@@ -59,7 +69,7 @@ public final class TopologyObserver implements TopologySource {
                 schemaVersions(ring, vitals),
                 roles.superusers(),
                 clients(inside, roles),
-                link.habits(vitals.given().keySet(), links.threads()),
+                link.habits(vitals.given().keySet(), links.threads()).without(tools),
                 data(inside),
                 StreamLimits.lowest(vitals.given().keySet(), link, links.threads()),
                 inside.given().values().stream()
@@ -136,7 +146,8 @@ public final class TopologyObserver implements TopologySource {
                         client.address(),
                         client.port(),
                         client.username(),
-                        client.driver(),
+                        client.driver().strip(),
+                        client.application(),
                         client.requests(),
                         roles.isSuperuser(client.username())))
                 .forEach(clients::add));

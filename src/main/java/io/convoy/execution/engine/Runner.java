@@ -2,6 +2,7 @@ package io.convoy.execution.engine;
 
 import io.convoy.database.DatabaseTrouble;
 import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.RunWatchers;
 import io.convoy.execution.guard.StepPrecondition;
 import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Outcome;
@@ -44,6 +45,7 @@ public class Runner {
     private final StepHandlers handlers;
     private final List<StepPrecondition> preconditions;
     private final DeletionGuards guards;
+    private final RunWatchers watchers;
     private final InventoryStore inventory;
     private final StepLog log = new StepLog();
     private final Clock clock;
@@ -53,12 +55,14 @@ public class Runner {
             StepHandlers handlers,
             @All List<StepPrecondition> preconditions,
             DeletionGuards guards,
+            RunWatchers watchers,
             InventoryStore inventory,
             Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
         this.preconditions = preconditions;
         this.guards = guards;
+        this.watchers = watchers;
         this.inventory = inventory;
         this.clock = clock;
     }
@@ -86,13 +90,14 @@ public class Runner {
         try {
             StepContext context = context(work);
             Position position = Position.of(work.run(), work.plan());
-            return preconditions.stream()
+            Outcome outcome = preconditions.stream()
                     .filter(precondition -> work.override().isEmpty())
                     .flatMap(precondition -> precondition.check(position, context).stream())
                     .findFirst()
                     .or(() -> guards.check(work.step(), position, context))
                     .or(() -> work.override().map(override -> apply(override, work)))
                     .orElseGet(() -> handlers.advance(work.step(), context, work.memory()));
+            return watchers.addWarnings(outcome, position, context);
         } catch (RuntimeException e) {
             if (DatabaseTrouble.in(e).isPresent()) {
                 throw e;

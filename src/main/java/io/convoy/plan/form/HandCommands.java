@@ -1,6 +1,7 @@
 package io.convoy.plan.form;
 
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
+import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
 import io.convoy.plan.model.CassandraStep.CheckOwnership;
 import io.convoy.plan.model.CassandraStep.CheckSeeds;
@@ -114,6 +115,9 @@ final class HandCommands {
         say(
                 VerifyDatacenter.class,
                 s -> "nodetool repair --full --preview" + in(List.of(s.source(), s.datacenter())) + " -- KEYSPACE");
+        say(
+                CheckEmptyDatacenter.class,
+                s -> "SELECT * FROM system_views.coordinator_read_latency, on every node of " + s.datacenter());
         say(ProveNoClients.class, s -> "nodetool clientstats --all, on every node of " + s.datacenter());
         say(
                 DecommissionNode.class,

@@ -3,6 +3,7 @@ package io.convoy.plan.form;
 import io.convoy.base.ByteSize;
 import io.convoy.base.DurationWords;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
+import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
 import io.convoy.plan.model.CassandraStep.CheckOwnership;
 import io.convoy.plan.model.CassandraStep.CheckSeeds;
@@ -109,8 +110,7 @@ final class StepGlossary {
                 JoinDatacenter.class,
                 s -> "Every node of " + code(s.datacenter()) + " is up and normal in its rack ("
                         + counted(s.nodesPerRack()) + "), and all nodes agree on one schema.",
-                "Drivers learn about the new nodes. Drivers with a local datacenter (all current ones) do not use"
-                        + " them. A policy without one (plain round robin) would send requests there: change it first.",
+                "Drivers learn about the new nodes. A driver with a local datacenter sends them no request. One without, such as gocql by default, does: change it first.",
                 "Changes of roles and rights while a datacenter leaves, in a rollback too: they fail from when its nodes"
                         + " stop until it is out of system_auth. So do CREATE TABLE and DROP TABLE, after they have"
                         + " taken effect: the creator of a table then has no rights to it. Pause such jobs meanwhile.");
@@ -145,16 +145,27 @@ final class StepGlossary {
         say(LeaveDatacenter.class, s -> "No node of " + code(s.datacenter()) + " is in the ring.");
         say(
                 ProveNoClients.class,
-                s -> "No client is connected to a node of " + code(s.datacenter()) + ", checked twice, "
-                        + DurationWords.of(s.apart()) + " apart, and no request came in between.",
+                s -> "For " + DurationWords.of(s.apart()) + " no node of " + code(s.datacenter())
+                        + " has counted a request for an application's table, and no client was seen connected, except for tools and waived clients"
+                        + (s.allowsIdlePools().orElse(false)
+                                ? ", and idle pools of drivers that connect to all nodes."
+                                : "."),
                 "",
-                "A client that was switched off during both checks and comes back with the old addresses.");
+                "A client that was switched off during the check and comes back with the old addresses.");
+        say(
+                CheckEmptyDatacenter.class,
+                s -> "No node of " + code(s.datacenter())
+                        + " counts requests for an application's table, except those of waived clients.",
+                "",
+                "A client that begins to use the new nodes later misses rows until the rebuild has ended. Convoy warns of it, but does not stop the rebuild.");
         say(
                 CheckConsistency.class,
-                s -> "No client uses QUORUM, SERIAL or ALL"
-                        + (s.allAtOnce() ? "." : ", and none uses lightweight transactions."),
+                s -> "Two samples of the request counters show no application at QUORUM, SERIAL or ALL"
+                        + (s.allAtOnce()
+                                ? "."
+                                : ", and no keyspace has had lightweight transactions, except for tools and waived keyspaces."),
                 "",
-                "Full table scans: Cassandra does not count them by consistency level.");
+                "Full table scans, which Cassandra does not count by consistency level, and jobs that run outside the samples.");
         say(
                 DeliverHints.class,
                 s -> "No node of " + code(s.datacenter())

@@ -175,8 +175,28 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** No client is connected to the datacenter's nodes, seen twice, and none of their request counters moved in between. */
-    record ProveNoClients(String datacenter, Duration apart) implements CassandraStep {}
+    /**
+     * No client sends requests to the datacenter, whose next keyspaces have no data yet.
+     *
+     * @param followsLoginRepair whether its nodes have refused all logins until now, so that drivers have yet to try them again
+     * @param followsComparison whether Convoy may have read rows through its nodes
+     */
+    record CheckEmptyDatacenter(String datacenter, boolean followsLoginRepair, boolean followsComparison)
+            implements CassandraStep {}
+
+    /**
+     * For the time {@code apart}, no client was seen connected to the datacenter's nodes and none of their request counters moved.
+     *
+     * @param allowsIdlePools whether a driver that connects to all nodes may stay connected if it sends no request
+     */
+    record ProveNoClients(String datacenter, Duration apart, Optional<Boolean> allowsIdlePools)
+            implements CassandraStep {
+
+        /** No connection is allowed. */
+        public ProveNoClients(String datacenter, Duration apart) {
+            this(datacenter, apart, Optional.empty());
+        }
+    }
 
     /**
      * No client works at a consistency level that counts the replicas of several datacenters.

@@ -3,12 +3,14 @@ package io.convoy.cassandra.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClientHabitsTest {
 
     private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
+    private static final KnownTools REAPER = new KnownTools(List.of(), List.of("reaper_db"));
 
     @Test
     void onlyWhatCameBetweenTwoSamplesCounts() {
@@ -30,13 +32,24 @@ class ClientHabitsTest {
         ClientHabits habits = between(
                 Map.of(),
                 Map.of(
-                        "Read-QUORUM", 9L,
-                        "Read-system_auth", 9L,
-                        "Write-EACH_QUORUM", 1L,
-                        "Write-system_auth", 1L,
-                        "Read-ONE", 6L,
-                        "Read-system", 4L,
-                        "Read-system_schema", 2L));
+                        "Read-QUORUM",
+                        9L,
+                        "Read/system_auth",
+                        9L,
+                        RequestCounts.ROLE_READS,
+                        9L,
+                        RequestCounts.LOGINS,
+                        3L,
+                        "Write-EACH_QUORUM",
+                        1L,
+                        "Write/system_auth",
+                        1L,
+                        "Read-ONE",
+                        6L,
+                        "Read/system",
+                        4L,
+                        "Read/system_schema",
+                        2L));
 
         for (CrossingLevel level : CrossingLevel.values()) {
             assertThat(habits.perMinute(level)).isEmpty();
@@ -45,9 +58,90 @@ class ClientHabitsTest {
 
     @Test
     void transactionsCountFromTheNodesStartBecauseTheyMayBeRare() {
-        ClientHabits habits = between(Map.of("CASWrite", 3L), Map.of("CASWrite", 3L, "CASRead", 1L));
+        Map<String, Long> counts = Map.of("CASWrite", 3L, "Prepare/shop", 1L, "Prepare/reaper_db", 2L);
 
-        assertThat(habits.transactions()).containsExactly(Map.entry("n1", 4L));
+        assertThat(between(counts, counts).without(REAPER).transactionKeyspaces())
+                .containsExactly("shop");
+    }
+
+    @Test
+    void transactionsThatNoReplicaRemembersAreNotTakenAsNone() {
+        assertThat(between(Map.of(), Map.of("CASWrite", 3L)).transactionKeyspaces())
+                .containsExactly(ClientHabits.UNKNOWN_KEYSPACE);
+    }
+
+    @Test
+    void reaperAtQuorumAndSerialIsNoClient() {
+        ClientHabits habits = between(
+                Map.of(),
+                Map.of(
+                        "Read-QUORUM",
+                        4L,
+                        "Read/reaper_db",
+                        4L,
+                        "Write-SERIAL",
+                        5L,
+                        "CASWrite",
+                        5L,
+                        "Prepare/reaper_db",
+                        4L));
+
+        assertThat(habits.perMinute(CrossingLevel.SERIAL)).isNotEmpty();
+        assertThat(habits.without(REAPER).perMinute(CrossingLevel.SERIAL)).isEmpty();
+        assertThat(habits.without(REAPER).perMinute(CrossingLevel.QUORUM)).isEmpty();
+        assertThat(habits.without(REAPER).transactionKeyspaces()).isEmpty();
+    }
+
+    @Test
+    void anApplicationAtSerialIsSeenBesideReaper() {
+        ClientHabits habits =
+                between(Map.of(), Map.of("Write-SERIAL", 50L, "Prepare/reaper_db", 4L, "Prepare/shop", 46L));
+
+        assertThat(habits.without(REAPER).perMinute(CrossingLevel.SERIAL)).containsExactly(Map.entry("n1", 92L));
+    }
+
+    @Test
+    void lookupsOfOrdinaryRolesDoNotHideASlowClientAtQuorum() {
+        ClientHabits habits =
+                between(Map.of(), Map.of("Read-QUORUM", 2L, "Read/system_auth", 45L, RequestCounts.ROLE_READS, 15L));
+
+        assertThat(habits.perMinute(CrossingLevel.QUORUM)).containsExactly(Map.entry("n1", 4L));
+    }
+
+    @Test
+    void lookupsOfAConnectedDefaultRoleAreNoClient() {
+        RequestCounts counts = new RequestCounts(
+                Map.of("Read-QUORUM", 15L, RequestCounts.ROLE_READS, 15L),
+                Map.of(),
+                new RequestCounts.Authentication("LOCAL_QUORUM", "EACH_QUORUM", true));
+
+        assertThat(counts.at(CrossingLevel.QUORUM, KnownTools.NONE)).isZero();
+    }
+
+    @Test
+    void aDriversReadBetweenTwoReadingsOfANodeIsNoClient() {
+        RequestCounts earlier = new RequestCounts(
+                Map.of("Read-ONE", 10L, "Read/system", 11L),
+                Map.of("Read/system", 10L),
+                RequestCounts.Authentication.DEFAULT);
+        RequestCounts now = new RequestCounts(Map.of("Read-ONE", 11L, "Read/system", 11L));
+
+        assertThat(now.since(earlier).at(CrossingLevel.ONE, KnownTools.NONE)).isZero();
+    }
+
+    @Test
+    void theHistoryOfRepairsIsNoClient() {
+        assertThat(between(Map.of(), Map.of("Write-ONE", 8L, "Write/system_distributed", 8L))
+                        .perMinute(CrossingLevel.ONE))
+                .isEmpty();
+    }
+
+    @Test
+    void aDroppedTableIsNoRestart() {
+        ClientHabits habits = between(
+                Map.of("Read-QUORUM", 90L, "Read/scratch", 50L), Map.of("Read-QUORUM", 90L, "Read/scratch", 1L));
+
+        assertThat(habits.perMinute(CrossingLevel.QUORUM)).isEmpty();
     }
 
     @Test

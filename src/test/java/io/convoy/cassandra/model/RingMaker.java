@@ -87,8 +87,13 @@ public final class RingMaker {
     }
 
     public RingMaker client(String role, boolean superuser) {
+        return client(role, "java", superuser);
+    }
+
+    public RingMaker client(String role, String driver, boolean superuser) {
         clients = new ArrayList<>(clients);
-        clients.add(new ClientConnection("127.0.1.1", "10.0.0.1", 4000 + clients.size(), role, "java", 17, superuser));
+        clients.add(
+                new ClientConnection("127.0.1.1", "10.0.0.1", 4000 + clients.size(), role, driver, "", 17, superuser));
         return this;
     }
 

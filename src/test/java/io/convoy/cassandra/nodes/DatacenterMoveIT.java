@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.base.RunId;
+import io.convoy.cassandra.clients.ClientProofs;
 import io.convoy.cassandra.leases.HeldLeases;
 import io.convoy.cassandra.leases.LimitsOfNodes;
 import io.convoy.cassandra.leases.SendingPace;
@@ -43,6 +44,7 @@ import io.convoy.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.cassandra.watch.CassandraSchemaGuard;
 import io.convoy.cassandra.watch.CassandraStatusProbe;
 import io.convoy.cassandra.watch.Foreseen;
+import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
@@ -661,17 +663,18 @@ class DatacenterMoveIT {
     @Test
     @Order(12)
     void aClientThatIsStillConnectedIsNamed() {
-        ProveNoClientsHandler handler =
-                new ProveNoClientsHandler(rig.links(), new KnownTools(List.of("reaper"), List.of()));
+        var handler = ClientProofs.handler(rig, new KnownTools(List.of("reaper"), List.of()));
         ProveNoClients step = new ProveNoClients(NEW, Duration.ofSeconds(1));
         try (CqlSession application =
                 TestCql.open(LabAccounts.application(target.addresses().subList(1, 2), NEW))) {
             assertThat(application.isClosed()).isFalse();
             Outcome outcome = rig.until(handler, step, ignored -> true);
 
-            assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
-                    .contains(target.addresses().get(1))
-                    .contains("application@127.0.0.1"));
+            assertThat(StepObjections.listIn(outcome)).singleElement().satisfies(client -> {
+                assertThat(client.name()).isEqualTo("client:application/java");
+                assertThat(client.detail())
+                        .contains("from 127.0.0.1", target.addresses().get(1));
+            });
         }
 
         Outcome end = rig.until(handler, step, outcome -> outcome instanceof Outcome.Done);

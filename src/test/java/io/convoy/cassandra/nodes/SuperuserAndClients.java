@@ -1,5 +1,6 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.cassandra.clients.ClientProofs;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.plan.model.CassandraStep.EnsureSuperuser;
@@ -19,7 +20,6 @@ public final class SuperuserAndClients {
 
     /** The evidence that nobody uses a datacenter. */
     public static List<String> proveNoClients(MoveRig rig, String datacenter, KnownTools tools) {
-        return rig.complete(
-                new ProveNoClientsHandler(rig.links(), tools), new ProveNoClients(datacenter, Duration.ofSeconds(1)));
+        return rig.complete(ClientProofs.handler(rig, tools), new ProveNoClients(datacenter, Duration.ofSeconds(1)));
     }
 }

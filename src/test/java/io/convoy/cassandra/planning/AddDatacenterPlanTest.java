@@ -201,6 +201,7 @@ public class AddDatacenterPlanTest {
                         "replicate-system_auth",
                         "repair-system_auth",
                         "verify-settings-dc_new",
+                        "check-empty-dc_new",
                         "replicate-system_distributed",
                         "replicate-system_traces",
                         "replicate-reaper_db",

@@ -2,19 +2,41 @@ package io.convoy.cassandra.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.base.StepId;
 import io.convoy.cassandra.model.ClientHabits;
 import io.convoy.cassandra.model.RequestCounts;
+import io.convoy.cassandra.model.TestClusters;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepDriver;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CheckConsistencyHandlerTest {
 
     private static final CheckConsistency ONE_BY_ONE = new CheckConsistency("dc_old", false);
     private static final CheckConsistency ALL_AT_ONCE = new CheckConsistency("dc_old", true);
+
+    private final StepContext context = new StepContext(
+            StepDriver.RUN,
+            new StepId("check"),
+            RunState.Direction.FORWARD,
+            TestClusters.orders(),
+            1,
+            Instant.EPOCH,
+            Instant.EPOCH,
+            Optional.empty(),
+            JsonNotes.empty());
 
     @Test
     void oneCountSaysNothing() {
@@ -28,8 +50,21 @@ class CheckConsistencyHandlerTest {
 
     @Test
     void transactionsStopAPlanThatLetsClientsMoveOneByOne() {
-        assertThat(blocked(ONE_BY_ONE, "CASWrite")).contains("127.0.1.1", "plan again");
-        assertThat(judge(ALL_AT_ONCE, habits("CASWrite"))).isInstanceOf(Outcome.Done.class);
+        assertThat(StepObjections.listIn(judge(ONE_BY_ONE, habits("Prepare/locks"))))
+                .map(StepObjection::name)
+                .containsExactly("transactions:locks");
+        assertThat(judge(ALL_AT_ONCE, habits("Prepare/locks"))).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void aWaiverCoversOneKeyspaceAndAppearsInTheMeasurement() {
+        StepObjection locks = StepObjections.listIn(judge(ONE_BY_ONE, habits("Prepare/locks")))
+                .get(0);
+        Waiver.keep(context.notes(), new Waiver(locks, "a schema lock", "ann", Instant.EPOCH));
+
+        assertThat(judge(ONE_BY_ONE, habits("Prepare/locks"))).isInstanceOf(Outcome.Done.class);
+        assertThat(context.notes().listMeasurements().get(0).rows()).containsExactly(List.of("locks", "12", "waived"));
+        assertThat(judge(ONE_BY_ONE, habits("Prepare/bank"))).isInstanceOf(Outcome.NeedsOperator.class);
     }
 
     @Test
@@ -43,19 +78,18 @@ class CheckConsistencyHandlerTest {
     @Test
     void aNodeWhoseCountersWereNotReadTwiceIsWaitedFor() {
         Outcome outcome = CheckConsistencyHandler.judge(
-                ALL_AT_ONCE, List.of("127.0.1.1", "127.0.1.2"), habits("Read-LOCAL_QUORUM"));
-
+                ALL_AT_ONCE, List.of("127.0.1.1", "127.0.1.2"), habits("Read-LOCAL_QUORUM"), context);
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Waiting.class, waiting -> assertThat(
                         waiting.progress().detail())
                 .contains("127.0.1.2")
                 .doesNotContain("127.0.1.1"));
     }
 
-    private static Outcome judge(CheckConsistency step, ClientHabits habits) {
-        return CheckConsistencyHandler.judge(step, List.of("127.0.1.1"), habits);
+    private Outcome judge(CheckConsistency step, ClientHabits habits) {
+        return CheckConsistencyHandler.judge(step, List.of("127.0.1.1"), habits, context);
     }
 
-    private static String blocked(CheckConsistency step, String used) {
+    private String blocked(CheckConsistency step, String used) {
         return ((Outcome.Blocked) judge(step, habits(used))).reason();
     }
 

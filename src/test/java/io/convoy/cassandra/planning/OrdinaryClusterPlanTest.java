@@ -74,7 +74,8 @@ class OrdinaryClusterPlanTest {
         assertThat(plan.steps().stream().map(step -> step.id().toString().replaceFirst("^\\d+-", "")))
                 .containsSubsequence(
                         "join-dc_new", "verify-login-dc_new", "check-ownership-dc_new", "replicate-system_auth")
-                .containsSequence("repair-system_auth", "verify-settings-dc_new", "replicate-shop");
+                .containsSequence(
+                        "repair-system_auth", "verify-settings-dc_new", "check-empty-dc_new", "replicate-shop");
         assertThat(plan.steps().get(plan.steps().size() - 1).apply()).isEqualTo(new CheckSeeds());
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightChecksTest {
 
-    private static final List<String> STANDING = List.of("settings", "seeds");
+    private static final List<String> STANDING = List.of("settings", "seeds", "quiet time");
 
     @Test
     void aHealthyRingHasNothingInItsWay() {
@@ -34,7 +34,7 @@ class PreflightChecksTest {
         assertThat(judge(RingMaker.healthy(), TestClusters.orders()))
                 .allMatch(finding -> finding.severity() == Severity.NOTE)
                 .extracting(Finding::subject)
-                .containsExactly("settings", "roles");
+                .containsExactly("settings", "roles", "quiet time");
     }
 
     static Stream<Arguments> spoiled() {
@@ -323,7 +323,7 @@ class PreflightChecksTest {
                         "to LOCAL_QUORUM"),
                 spoiled(
                         "clients use ONE",
-                        RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("Read-ONE", 90L, "Read-system", 20L))),
+                        RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("Read-ONE", 90L, "Read/system", 20L))),
                         Severity.WARNING,
                         "clients",
                         "They use ONE (127.0.1.1), which new, still empty replicas may"
@@ -331,10 +331,11 @@ class PreflightChecksTest {
                         "to LOCAL_ONE"),
                 spoiled(
                         "clients use lightweight transactions",
-                        RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("CASWrite", 250L))),
+                        RingMaker.healthy()
+                                .requests(Map.of("127.0.1.1", Map.of("CASWrite", 250L, "Prepare/shop", 250L))),
                         Severity.WARNING,
                         "clients",
-                        "Clients use lightweight transactions (127.0.1.1). At"
+                        "Clients have used lightweight transactions in the keyspace shop since a node was started. At"
                                 + " LOCAL_SERIAL each datacenter decides these on its own: with one IF NOT"
                                 + " EXISTS in each, both may succeed.",
                         "the plan moves all clients at once"),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.access.JumpCommand;
 import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.link.RequestCountScenario;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.model.TestClusters;
@@ -174,8 +175,9 @@ class SecuredClusterIT {
             SuperuserAndClients.createSuperuser(rig);
             assertThat(SuperuserAndClients.proveNoClients(
                             rig, "dc_old", new KnownTools(List.of("cassandra"), List.of())))
-                    .anyMatch(line -> line.startsWith("No client was connected"));
+                    .anyMatch(line -> line.contains("counted no request"));
             assertThat(new NodeViews(rig.link().cql(door.host())).repairing()).isEmpty();
+            new RequestCountScenario(rig, door.host()).run(topology.members().size());
         }
     }
 

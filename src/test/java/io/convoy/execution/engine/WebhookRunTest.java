@@ -20,6 +20,7 @@ import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
 import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.RunWatchers;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
@@ -118,7 +119,14 @@ class WebhookRunTest {
         Path url = Files.writeString(secrets.resolve("url"), automation.url() + "/cutover?token=hunter2");
         FrozenPlans plans = ignored -> plan(cluster, new SecretReference("file:" + url));
         RunLedger ledger = new MortalLedger(plans);
-        runner = new Runner(ledger, handlers, List.of(), new DeletionGuards(List.of()), inventory, clock);
+        runner = new Runner(
+                ledger,
+                handlers,
+                List.of(),
+                new DeletionGuards(List.of()),
+                new RunWatchers(List.of()),
+                inventory,
+                clock);
         runs = new Runs(store, confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
         run = QuarkusTransaction.requiringNew()
                 .call(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))

@@ -19,6 +19,7 @@ import io.convoy.execution.engine.Runner;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.engine.ScriptedHandlers;
 import io.convoy.execution.guard.DeletionGuards;
+import io.convoy.execution.guard.RunWatchers;
 import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.NoteStore;
@@ -74,7 +75,14 @@ public final class RunRig {
         audit = parts.audit;
         plans = ignored -> plan;
         ledger = new LedgerInTransactions(parts.confirmations, parts.notes);
-        runner = new Runner(ledger, scripts.handlers(), List.of(), new DeletionGuards(List.of()), inventory, clock);
+        runner = new Runner(
+                ledger,
+                scripts.handlers(),
+                List.of(),
+                new DeletionGuards(List.of()),
+                new RunWatchers(List.of()),
+                inventory,
+                clock);
         runs = new Runs(store, parts.confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
         run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();

@@ -1,6 +1,5 @@
-package io.convoy.cassandra.nodes;
+package io.convoy.cassandra.clients;
 
-import io.convoy.cassandra.model.KnownTools;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.util.List;
@@ -16,8 +15,4 @@ interface ToolSettings {
     /** Keyspaces that they keep for themselves. */
     @WithDefault("reaper_db")
     List<String> keyspaces();
-
-    default KnownTools known() {
-        return new KnownTools(clients(), keyspaces());
-    }
 }

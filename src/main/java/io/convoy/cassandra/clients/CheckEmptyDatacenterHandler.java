@@ -1,0 +1,111 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.base.DurationWords;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Counted;
+import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stops the run while clients send requests to a datacenter that has no data yet. Until it has replicas such requests fail; afterwards
+ * they are answered "not found".
+ *
+ * <p>The counters are cumulative, so the step ends at its first poll unless it has seen requests, or a driver that may use all datacenters
+ * has not tried the new nodes again since they began to admit logins.
+ */
+@Singleton
+final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDatacenter> {
+
+    private final ClientSampler sampler;
+    private final Duration reconnectWait;
+
+    @Inject
+    CheckEmptyDatacenterHandler(ClientSampler sampler, ClientSettings settings) {
+        this(sampler, settings.reconnectWait());
+    }
+
+    CheckEmptyDatacenterHandler(ClientSampler sampler, Duration reconnectWait) {
+        this.sampler = sampler;
+        this.reconnectWait = reconnectWait;
+    }
+
+    @Override
+    public Class<CheckEmptyDatacenter> stepType() {
+        return CheckEmptyDatacenter.class;
+    }
+
+    @Override
+    public Outcome advance(CheckEmptyDatacenter step, StepContext context) {
+        String datacenter = step.datacenter();
+        ClientSample sample = sampler.sample(context.cluster(), datacenter, context.now());
+        if (!sample.unreadLiveNodes().isEmpty()) {
+            return ClientMessages.cannotRead(sample.unreadLiveNodes());
+        }
+        FillingDatacenter filling = new FillingDatacenter(datacenter, context);
+        // A second batch of keyspaces follows the comparison of the first.
+        ClientActivity.OwnReads ownReads =
+                step.followsComparison() ? ClientActivity.OwnReads.POSSIBLE : ClientActivity.OwnReads.NONE;
+        ClientLog earlier = filling.openLog().acknowledge(datacenter, context);
+        ClientActivity activity = earlier.compare(sample, ownReads, context);
+        ClientLog log = earlier.add(sample, activity, activity.hasUnknownSender());
+        filling.keep(log);
+
+        String summary = "Clients send requests to " + datacenter
+                + ", which has no data yet. Once it has replicas, their reads would miss" + " rows without an error";
+        return StepObjections.raise(
+                        context,
+                        summary,
+                        filling.listObjections(log, activity.workingClients()::contains),
+                        ClientTimes.POLL)
+                .or(() -> awaitQuiet(datacenter, log))
+                .or(() -> awaitDrivers(step, log, context))
+                .orElseGet(() -> done(datacenter, log));
+    }
+
+    private static Optional<Outcome> awaitQuiet(String datacenter, ClientLog log) {
+        return log.lastRequest()
+                .filter(ignored -> log.quietFor().compareTo(ClientTimes.SHORT_QUIET) < 0)
+                .map(ignored -> Outcome.waiting(
+                        "Requests have reached " + datacenter + "; waits until none has for "
+                                + DurationWords.of(ClientTimes.SHORT_QUIET),
+                        ClientTimes.POLL));
+    }
+
+    private Optional<Outcome> awaitDrivers(CheckEmptyDatacenter step, ClientLog log, StepContext context) {
+        Duration watched = Duration.between(log.begun(), context.now());
+        Duration needed = step.followsLoginRepair() ? reconnectWait : Duration.ZERO;
+        if (watched.compareTo(needed) >= 0) {
+            return Optional.empty();
+        }
+        List<String> awaited = sampler.listClientsOutside(context.cluster(), step.datacenter()).stream()
+                .filter(client -> client.mayUseAllDatacenters() && !client.isTool())
+                .filter(client -> !StepObjections.isWaived(context, client.waiverName()))
+                .map(ConnectedClient::name)
+                .distinct()
+                .sorted()
+                .toList();
+        return awaited.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outcome.waiting(
+                        "Watches for " + DurationWords.of(needed) + " whether " + ClientMessages.listFirst(awaited)
+                                + " will use " + step.datacenter()
+                                + ": a driver tries a node again only some time after it refused the login",
+                        ClientTimes.POLL));
+    }
+
+    private static Outcome done(String datacenter, ClientLog log) {
+        String nodes = "The " + Counted.of(log.latest().nodes().size(), "node") + " of " + datacenter
+                + " that could be read counted ";
+        return Outcome.done(log.lastRequest()
+                .map(last -> nodes + "requests for " + ClientMessages.listRequests(log.requests()) + ", and none since "
+                        + DurationWords.moment(last))
+                .orElse(nodes + "no request of an application that is not waived"));
+    }
+}

@@ -1,0 +1,16 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.cassandra.model.KnownTools;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+
+/** Gives planning and the checks the same tools. */
+@Singleton
+final class ClientBeans {
+
+    @Produces
+    @Singleton
+    KnownTools knownTools(ToolSettings settings) {
+        return new KnownTools(settings.clients(), settings.keyspaces());
+    }
+}

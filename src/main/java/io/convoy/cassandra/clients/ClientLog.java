@@ -1,0 +1,206 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.base.DurationWords;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Counted;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What a series of samples has shown of one datacenter. It lives in the run's notes and becomes a table of the evidence.
+ *
+ * @param latest the sample with which the next one is compared
+ * @param requests all that were counted, by table
+ * @param clients every client that was connected at a sample, by name
+ * @param lastRequest the latest sample that found new requests
+ * @param alert the requests that the operator has not acknowledged yet
+ * @param compared when each table last had reads that may be Convoy's own
+ * @param gaps what could not be observed, one sentence each
+ */
+record ClientLog(
+        Instant begun,
+        ClientSample latest,
+        Map<String, Long> requests,
+        Map<String, Sighting> clients,
+        Optional<Instant> lastRequest,
+        Optional<Alert> alert,
+        Map<String, Instant> compared,
+        Set<String> gaps) {
+
+    /** A comparison reads the rows that it doubts again at every poll; it is over when a table has had no read for this long. */
+    private static final Duration COMPARISON_PAUSE = Duration.ofMinutes(2);
+
+    /** A client can give itself a new name at every start. */
+    private static final int MOST_CLIENTS = 200;
+
+    /** One client as it was last seen. */
+    record Sighting(String description, boolean isTool, boolean hasWorked) {}
+
+    /** Requests that arrived after {@code since}, by table. */
+    record Alert(Instant since, Map<String, Long> requests) {
+
+        Alert {
+            requests = Map.copyOf(requests);
+        }
+    }
+
+    ClientLog {
+        requests = Collections.unmodifiableMap(new TreeMap<>(requests));
+        clients = Collections.unmodifiableMap(new TreeMap<>(clients));
+        compared = Map.copyOf(compared);
+        gaps = Collections.unmodifiableSet(new TreeSet<>(gaps));
+    }
+
+    static ClientLog beginWith(ClientSample sample) {
+        return new ClientLog(
+                        sample.taken(),
+                        sample,
+                        Map.of(),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of(),
+                        Set.of())
+                .add(sample, ClientActivity.NONE, false);
+    }
+
+    /** Tells what has happened since the latest sample. */
+    ClientActivity compare(ClientSample sample, ClientActivity.OwnReads ownReads, StepContext context) {
+        return ClientActivity.between(
+                latest,
+                sample,
+                ownReads,
+                compared.keySet(),
+                client -> StepObjections.isWaived(context, client.waiverName()));
+    }
+
+    /** Adds a sample and what happened before it; {@code isAlarming} makes its requests wait for the operator's acknowledgement. */
+    ClientLog add(ClientSample sample, ClientActivity activity, boolean isAlarming) {
+        Map<String, Sighting> seen = new TreeMap<>(clients);
+        for (ConnectedClient client : sample.distinctClients()) {
+            Sighting earlier = seen.get(client.name());
+            boolean hasWorked =
+                    activity.workingClients().contains(client.name()) || (earlier != null && earlier.hasWorked());
+            if (earlier != null || seen.size() < MOST_CLIENTS) {
+                seen.put(client.name(), new Sighting(sample.describe(client), client.isTool(), hasWorked));
+            }
+        }
+        Set<String> unobserved = new TreeSet<>(gaps);
+        sample.unread().keySet().forEach(node -> unobserved.add(node + " could not be read at one or more samples."));
+        activity.restartedNodes()
+                .forEach(node -> unobserved.add(
+                        node + " restarted; its requests between the last sample and the restart are unknown."));
+        if (seen.size() >= MOST_CLIENTS) {
+            unobserved.add("Only the first " + MOST_CLIENTS + " clients are listed.");
+        }
+        Map<String, Instant> stillCompared = new TreeMap<>(compared);
+        activity.comparedTables().forEach(table -> stillCompared.put(table, sample.taken()));
+        stillCompared.values().removeIf(last -> last.plus(COMPARISON_PAUSE).isBefore(sample.taken()));
+        Optional<Alert> open = isAlarming && !activity.isQuiet()
+                ? Optional.of(new Alert(
+                        alert.map(Alert::since).orElse(latest.taken()),
+                        sum(alert.map(Alert::requests).orElse(Map.of()), activity.requests())))
+                : alert;
+        return new ClientLog(
+                begun,
+                sample.completedFrom(latest),
+                sum(requests, activity.requests()),
+                seen,
+                activity.isQuiet() ? lastRequest : Optional.of(sample.taken()),
+                open,
+                stillCompared,
+                unobserved);
+    }
+
+    ClientLog withGap(String sentence) {
+        Set<String> unobserved = new TreeSet<>(gaps);
+        unobserved.add(sentence);
+        return new ClientLog(begun, latest, requests, clients, lastRequest, alert, compared, unobserved);
+    }
+
+    /** The name has the alert's time, so that its waiver acknowledges these requests and no later ones. */
+    Optional<StepObjection> findAlertObjection(String datacenter) {
+        return alert.map(
+                open -> StepObjection.waivable(
+                        "client",
+                        "requests@" + datacenter + "/" + open.since().truncatedTo(ChronoUnit.MILLIS),
+                        "Requests reached " + datacenter + " after " + DurationWords.moment(open.since()) + ": "
+                                + ClientMessages.listRequests(open.requests()) + ". Connected at a sample: "
+                                + listApplications()
+                                + ". Correct the sender, which may be a periodic job, then waive this name; it covers no later request."));
+    }
+
+    /** Closes the alert if the operator has waived it. Call it before adding a sample, whose requests the operator has not seen. */
+    ClientLog acknowledge(String datacenter, StepContext context) {
+        boolean isWaived = findAlertObjection(datacenter)
+                .filter(objection -> StepObjections.isWaived(context, objection.name()))
+                .isPresent();
+        return isWaived
+                ? new ClientLog(begun, latest, requests, clients, lastRequest, Optional.empty(), compared, gaps)
+                : this;
+    }
+
+    /** How long it is since the last request was found, or since the log began. */
+    Duration quietFor() {
+        return Duration.between(lastRequest.orElse(begun), latest.taken());
+    }
+
+    Measurement toMeasurement(String title, StepContext context, List<String> blindSpots) {
+        List<List<String>> rows = new ArrayList<>();
+        List<String> unobserved = new ArrayList<>(blindSpots);
+        clients.forEach((name, client) -> {
+            boolean isWaived = StepObjections.isWaived(context, "client:" + name);
+            rows.add(List.of("client " + name, client.description(), describeState(client, isWaived)));
+            if (isWaived) {
+                unobserved.add("Requests to a node are attributed to the waived client " + name
+                        + ", up to twice the number of its messages, and are not counted.");
+            }
+        });
+        requests.forEach((table, count) -> rows.add(List.of(table, "", Counted.of(count, "request"))));
+        if (requests.isEmpty()) {
+            rows.add(
+                    List.of("tables of applications", Counted.of(latest.nodes().size(), "node"), "no request counted"));
+        }
+        unobserved.addAll(gaps);
+        return new Measurement(
+                title,
+                latest.taken(),
+                ClientMessages.METHOD + " The first sample is of " + DurationWords.moment(begun) + ".",
+                List.of("Client or table", "Details", "Observed"),
+                rows,
+                unobserved);
+    }
+
+    private static String describeState(Sighting client, boolean isWaived) {
+        if (client.isTool()) {
+            return "connected; a tool";
+        }
+        return (client.hasWorked() ? "sent more than heartbeats" : "connected") + (isWaived ? "; waived" : "");
+    }
+
+    private String listApplications() {
+        List<String> names = clients.entrySet().stream()
+                .filter(client -> !client.getValue().isTool())
+                .map(Map.Entry::getKey)
+                .toList();
+        return names.isEmpty() ? "no client" : ClientMessages.listFirst(names);
+    }
+
+    private static Map<String, Long> sum(Map<String, Long> first, Map<String, Long> second) {
+        Map<String, Long> sum = new TreeMap<>(first);
+        second.forEach((table, count) -> sum.merge(table, count, Long::sum));
+        return sum;
+    }
+}

@@ -1,0 +1,54 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.cassandra.model.ClientDriver;
+import io.convoy.execution.run.Outcome;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The sentences that the checks of clients share. */
+final class ClientMessages {
+
+    static final String METHOD =
+            "Each node's connections (system_views.clients) and its cumulative counters of coordinated requests for"
+                    + " the tables of applications (system_views.coordinator_*_latency), compared between samples.";
+
+    static final String COMPARISON_BLIND_SPOT =
+            "Convoy's comparison scans tables too. From a scan of a table until it has had no read for two minutes, its reads count only if a"
+                    + " client was connected at a sample and had sent more than heartbeats. Writes always count.";
+
+    private static final int MOST_LISTED = 5;
+
+    private ClientMessages() {}
+
+    /** Says how to keep a client in one datacenter. */
+    static String advise(ConnectedClient client, String datacenter) {
+        return switch (ClientDriver.of(client.driver())) {
+            case GOCQL -> "Give it DCAwareRoundRobinPolicy and a HostFilter (DataCentreHostFilter) for " + datacenter;
+            case UNNAMED ->
+                "Set its local datacenter to " + datacenter + "; gocql also needs a HostFilter (DataCentreHostFilter)";
+            case RUST, OTHER -> "Set its contact points and its local datacenter to " + datacenter;
+        };
+    }
+
+    static String listFirst(Collection<String> items) {
+        String first = items.stream().limit(MOST_LISTED).collect(Collectors.joining(", "));
+        return items.size() <= MOST_LISTED ? first : first + " and " + (items.size() - MOST_LISTED) + " more";
+    }
+
+    /** For example {@code shop.orders (12), shop.carts (3)}. */
+    static String listRequests(Map<String, Long> requests) {
+        return listFirst(new TreeMap<>(requests)
+                .entrySet().stream()
+                        .map(table -> table.getKey() + " (" + table.getValue() + ")")
+                        .toList());
+    }
+
+    static Outcome cannotRead(Map<String, String> nodes) {
+        return new Outcome.Blocked(
+                "Convoy cannot tell which clients use " + String.join(", ", nodes.keySet()) + ": "
+                        + String.join("; ", nodes.values()) + ". Start the node, or stop its process permanently",
+                ClientTimes.POLL);
+    }
+}

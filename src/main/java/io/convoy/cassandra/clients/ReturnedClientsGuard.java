@@ -1,0 +1,133 @@
+package io.convoy.cassandra.clients;
+
+import io.convoy.base.DurationWords;
+import io.convoy.cassandra.model.Keyspace;
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
+import io.convoy.plan.model.Replication;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Compares a datacenter's request counters with those of the proof that no client is left, at the point of no return and before each user
+ * keyspace loses its replicas there. Days may lie in between, in which a periodic job shows itself.
+ *
+ * <p>It protects clients, whose requests would fail, and not stored data.
+ */
+@Singleton
+final class ReturnedClientsGuard implements DeletionGuard {
+
+    private final ClientSampler sampler;
+
+    ReturnedClientsGuard(ClientSampler sampler) {
+        this.sampler = sampler;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        String datacenters = String.join(",", listProofs(step, position).keySet());
+        return datacenters.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StepObjection.loss(
+                        "clients",
+                        datacenters,
+                        "The requests of any client that still uses " + datacenters
+                                + " fail once its replicas are withdrawn."));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        Map<String, Duration> proofs = listProofs(step, position);
+        if (step instanceof SetReplication change) {
+            Optional<Replication> present = sampler.findReplication(context.cluster(), change.keyspace());
+            proofs.keySet()
+                    .removeIf(datacenter -> present.map(replication -> replication.in(datacenter))
+                                    .orElse(0)
+                            == 0);
+        }
+        return proofs.entrySet().stream()
+                .flatMap(proof -> check(proof.getKey(), proof.getValue(), context).stream())
+                .findFirst();
+    }
+
+    private Optional<Outcome> check(String datacenter, Duration quiet, StepContext context) {
+        LeavingDatacenter leaving = new LeavingDatacenter(sampler, datacenter, context);
+        Optional<ClientLog> known = leaving.findLog();
+        // No client was sent to a datacenter that was never verified. One that uses it misses rows until the rollback
+        // withdraws it.
+        if (known.isEmpty() && new FillingDatacenter(datacenter, context).isRolledBackUnverified()) {
+            return Optional.empty();
+        }
+        ClientSample sample = leaving.sample();
+        if (!sample.unreadLiveNodes().isEmpty()) {
+            return Optional.of(ClientMessages.cannotRead(sample.unreadLiveNodes()));
+        }
+        String unprovenKey = "clients/unproven/" + datacenter + "/" + context.direction();
+        if (known.isEmpty() && !sample.nodes().isEmpty()) {
+            context.notes().keep(unprovenKey, new LateProof(context.now().plus(quiet)));
+        }
+        ClientLog earlier = known.orElseGet(() -> ClientLog.beginWith(sample)).acknowledge(datacenter, context);
+        ClientActivity activity = earlier.compare(sample, ClientActivity.OwnReads.POSSIBLE, context);
+        ClientLog log = earlier.add(sample, activity, true);
+        leaving.keep(log);
+        leaving.measureSinceProof(log);
+
+        List<StepObjection> objections = new ArrayList<>(leaving.listConnected(sample, activity, true));
+        log.findAlertObjection(datacenter).ifPresent(objections::add);
+        String summary = "Clients have used " + datacenter
+                + " since the check that none is left; they would fail once its replicas are withdrawn";
+        return StepObjections.raise(context, summary, objections, ClientTimes.POLL)
+                .or(() -> context.notes()
+                        .find(unprovenKey, LateProof.class)
+                        .flatMap(proof -> proof.await(datacenter, context.now())));
+    }
+
+    /** The quiet time that the guard waits for itself where the step that proves it was overridden, or ran in an earlier release. */
+    record LateProof(Instant end) {
+
+        Optional<Outcome> await(String datacenter, Instant now) {
+
+            return now.isBefore(end)
+                    ? Optional.of(Outcome.waiting(
+                            "Checks until " + DurationWords.moment(end) + " that no client uses " + datacenter,
+                            ClientTimes.pollUntil(end, now)))
+                    : Optional.empty();
+        }
+    }
+
+    /** The datacenters that the step gives up, each with its quiet time. */
+    private static Map<String, Duration> listProofs(Step step, Position position) {
+        boolean isForward = position.direction() == RunState.Direction.FORWARD;
+        Stream<ProveNoClients> proofs =
+                isForward ? position.done(ProveNoClients.class) : position.takenBack(ProveNoClients.class);
+        Map<String, Duration> quiet = new TreeMap<>();
+        proofs.filter(proof -> (isForward && step instanceof PointOfNoReturn) || withdraws(step, proof.datacenter()))
+                .forEach(proof -> quiet.merge(
+                        proof.datacenter(), proof.apart(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+        return quiet;
+    }
+
+    private static boolean withdraws(Step step, String datacenter) {
+        return step instanceof SetReplication change
+                && !Keyspace.isSystem(change.keyspace())
+                && change.replication().in(datacenter) == 0;
+    }
+}

@@ -1,0 +1,35 @@
+package io.convoy.cassandra.model;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Names a client as {@code ROLE/APPLICATION} or {@code ROLE/DRIVER}, so that the name survives restarts, upgrades and new addresses. */
+public final class ClientName {
+
+    private static final List<String> LANGUAGES = List.of("gocql", "java", "python", "node.js", "rust");
+    private static final int LONGEST_PART = 60;
+
+    private ClientName() {}
+
+    /** The application is empty where the driver sends none. */
+    public static String of(String role, String driver, String application) {
+        return printable(role) + "/" + printable(application.isBlank() ? shortName(driver) : application);
+    }
+
+    private static String shortName(String driver) {
+        if (ClientDriver.of(driver) == ClientDriver.UNNAMED) {
+            return "unnamed";
+        }
+        String name = driver.strip().toLowerCase(Locale.ROOT);
+        return LANGUAGES.stream()
+                .filter(name::contains)
+                .findFirst()
+                .orElseGet(() -> name.replaceFirst(" v?[0-9].*", ""));
+    }
+
+    /** Clients choose these texts, and operators paste them into commands. */
+    private static String printable(String text) {
+        String safe = text.strip().replaceAll("[^\\w.@+-]+", "-");
+        return safe.substring(0, Math.min(safe.length(), LONGEST_PART));
+    }
+}

@@ -1,0 +1,82 @@
+package io.convoy.cassandra.planning;
+
+import io.convoy.cassandra.preflight.DatacenterMigration;
+import io.convoy.cassandra.preflight.KeyspaceMove;
+import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
+import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import io.convoy.plan.model.StepDraft;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps that check where the clients send their requests. */
+final class ClientSteps {
+
+    private static final Duration LIMIT = Duration.ofDays(1);
+
+    private ClientSteps() {}
+
+    /** Comes when the new nodes admit logins, before the first user keyspace of a batch is replicated; empty if it has none. */
+    static Optional<StepDraft> checkEmpty(DatacenterMigration move, boolean isFirstBatch, String phase) {
+        List<KeyspaceMove> userKeyspaces = move.keyspaces().stream()
+                .filter(keyspace -> !keyspace.isSystem())
+                .toList();
+        if (userKeyspaces.stream().allMatch(KeyspaceMove::isSpread)) {
+            return Optional.empty();
+        }
+        String target = move.targetName();
+        boolean followsComparison = !isFirstBatch || userKeyspaces.stream().anyMatch(KeyspaceMove::isSpread);
+        return Optional.of(StepDraft.of(
+                        phase,
+                        "check-empty-" + target,
+                        "Check that no client uses " + target + " yet",
+                        new CheckEmptyDatacenter(
+                                target, isFirstBatch && move.sourceSettings().requiresLogin(), followsComparison),
+                        CutoverPhase.APART)
+                .within(LIMIT)
+                .because(
+                        "A driver without a local datacenter sends a share of its requests to the new nodes. Once they are replicas, and"
+                                + " until the rebuild has ended, they answer \"not found\" without an error. Convoy keeps watching until "
+                                + target + " is verified.")
+                .notUndone("This step changes nothing."));
+    }
+
+    /** Every client has stopped. The applications are down meanwhile, so the inventory's quiet time does not apply. */
+    static StepDraft proveStandstill(String source, String why) {
+        return prove("prove-standstill-", new ProveNoClients(source, CutoverPhase.APART), why);
+    }
+
+    /** Every client has moved. */
+    static StepDraft proveMoved(DatacenterMigration move) {
+        return prove(
+                "prove-no-clients-",
+                noClientsOn(move.source(), move),
+                "A forgotten client keeps working until the old replicas are withdrawn, and then fails. The request counters also show a"
+                        + " client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn.");
+    }
+
+    /** No client was sent to a datacenter that replaces none, so the quiet time does not apply to it. */
+    static ProveNoClients noClientsOn(String datacenter, DatacenterMigration move) {
+        Duration quiet = move.clientsQuiet().filter(ignored -> move.replaces()).orElse(CutoverPhase.APART);
+        return new ProveNoClients(datacenter, quiet, Optional.of(true));
+    }
+
+    /** An undo has the time limit of its step, which must then outlast the quiet time. */
+    static Duration limitWithQuietTime(Duration limit, DatacenterMigration move) {
+        return limit.plus(
+                move.clientsQuiet().map(quiet -> quiet.multipliedBy(4)).orElse(Duration.ZERO));
+    }
+
+    private static StepDraft prove(String word, ProveNoClients step, String why) {
+        return StepDraft.of(
+                        CutoverPhase.PHASE,
+                        word + step.datacenter(),
+                        "Check that no client is left on " + step.datacenter(),
+                        step,
+                        step.apart().plus(CutoverPhase.APART))
+                .within(Collections.max(List.of(LIMIT, StepDraft.limit(step.apart()))))
+                .because(why)
+                .notUndone("This step changes nothing.");
+    }
+}

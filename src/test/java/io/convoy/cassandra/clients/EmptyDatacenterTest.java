@@ -1,0 +1,162 @@
+package io.convoy.cassandra.clients;
+
+import static io.convoy.cassandra.clients.FakeClients.GOCQL;
+import static io.convoy.cassandra.clients.FakeClients.JAVA;
+import static io.convoy.cassandra.clients.FakeClients.NEW;
+import static io.convoy.cassandra.clients.FakeClients.objectionNames;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.execution.guard.RunWatchers;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Progress;
+import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EmptyDatacenterTest {
+
+    private static final Outcome REBUILDING =
+            new Outcome.Waiting(Progress.of("half is copied", 0.5, List.of()), Duration.ofSeconds(2));
+
+    private final FakeClients cluster = new FakeClients();
+    private final CheckEmptyDatacenterHandler handler =
+            new CheckEmptyDatacenterHandler(cluster, Duration.ofSeconds(70));
+    private final RunWatchers watchers = new RunWatchers(List.of(new EmptyDatacenterWatcher(cluster)));
+
+    @Test
+    void driversWithALocalDatacenterCauseNoWait() {
+        cluster.oldNode.serveReads("shop", JAVA, 500);
+        cluster.newNode.receive("reaper", JAVA, 500);
+
+        assertThat(check(0)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void gocqlIsGivenTimeToTryTheNewNodesAgain() {
+        cluster.oldNode.serveReads("shop", GOCQL, 500);
+
+        assertThat(check(0)).isInstanceOf(Outcome.Waiting.class);
+        cluster.newNode.receive("shop", GOCQL, 4);
+        assertThat(check(69)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(check(1)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void aClientOnTheEmptyNodesStopsTheRunUntilItIsCorrected() {
+        cluster.newNode.serveReads("shop", GOCQL, 40);
+        assertThat(objectionNames(check(0))).containsExactly("client:shop/gocql");
+
+        cluster.newNode.read(3);
+        cluster.newNode.clients.clear();
+        assertThat(check(5)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(check(10)).isInstanceOf(Outcome.Done.class);
+        assertThat(measuredRows()).contains(List.of("shop.orders", "", "43 requests"));
+    }
+
+    @Test
+    void aJobThatHasGoneMustBeAcknowledgedAndCountsAgainAfterwards() {
+        cluster.newNode.read(1);
+        check(0);
+        Outcome first = check(600);
+        assertThat(objectionNames(first)).singleElement().asString().startsWith("client:requests@dc_new/");
+
+        cluster.waive(first);
+        cluster.newNode.read(1);
+        Outcome second = check(5);
+        assertThat(objectionNames(second)).hasSize(1).doesNotContainAnyElementsOf(objectionNames(first));
+
+        cluster.waive(second);
+        assertThat(check(10)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void anUnreadableNodeIsNotTakenAsUnused() {
+        cluster.newNode.failure = Optional.of("it refuses the login");
+
+        assertThat(check(0)).isInstanceOf(Outcome.Blocked.class);
+    }
+
+    @Test
+    void aClientThatComesDuringTheRebuildCallsTheOperatorWhileTheRebuildContinues() {
+        check(0);
+        assertThat(watch("rebuild-dc_new", 15)).isEqualTo(REBUILDING);
+        cluster.newNode.serveReads("shop", GOCQL, 200);
+
+        Outcome warned = watch("rebuild-dc_new", 15);
+
+        assertThat(warned).isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> {
+            assertThat(needs.progress().fraction()).hasValue(0.5);
+            assertThat(needs.progress().detail()).contains("missed rows", "half is copied");
+            assertThat(needs.checkAgainAfter()).isEqualTo(Duration.ofSeconds(2));
+        });
+        assertThat(objectionNames(warned)).hasSize(2).contains("client:shop/gocql");
+        cluster.newNode.clients.clear();
+        Outcome later = watch("rebuild-dc_new", 3_600);
+        assertThat(objectionNames(later)).as("the warning outlasts the client").hasSize(1);
+        cluster.waive(later);
+        assertThat(watch("rebuild-dc_new", 1)).isEqualTo(REBUILDING);
+    }
+
+    @Test
+    void convoysOwnComparisonIsNoClientButAWriteBesideItIs() {
+        check(0);
+        cluster.newNode.scan();
+        cluster.newNode.read(30);
+        assertThat(watch("verify-dc_new", 15)).isEqualTo(REBUILDING);
+        cluster.newNode.read(30);
+        assertThat(watch("verify-dc_new", 15)).isEqualTo(REBUILDING);
+
+        cluster.newNode.write();
+        assertThat(watch("verify-dc_new", 15)).isInstanceOf(Outcome.NeedsOperator.class);
+    }
+
+    @Test
+    void requestsWhileANodeCouldNotBeReadAreFoundLater() {
+        cluster.newNode.scan();
+        check(0);
+        cluster.newNode.failure = Optional.of("no answer");
+        watch("rebuild-dc_new", 15);
+        cluster.newNode.write();
+        cluster.newNode.failure = Optional.empty();
+        watch("rebuild-dc_new", 15);
+
+        assertThat(measuredRows()).contains(List.of("shop.orders", "", "2 requests"));
+        assertThat(cluster.notes.listMeasurements().get(0).unobserved())
+                .anyMatch(line -> line.startsWith("n1 could not be read"));
+    }
+
+    @Test
+    void theWatchEndsWithALastSampleAfterTheVerification() {
+        check(0);
+        cluster.newNode.write();
+        watch("check-consistency", 1);
+        cluster.newNode.serveReads("shop", JAVA, 900);
+
+        assertThat(watch("cutover", 60)).isEqualTo(REBUILDING);
+        assertThat(measuredRows()).containsExactly(List.of("shop.orders", "", "1 request"));
+    }
+
+    @Test
+    void aFailingWatcherDoesNotCostTheStepsOutcome() {
+        RunWatchers failing = new RunWatchers(List.of((position, context) -> {
+            throw new IllegalStateException("broken");
+        }));
+
+        assertThat(failing.addWarnings(REBUILDING, cluster.at("rebuild-dc_new"), cluster.after(0)))
+                .isEqualTo(REBUILDING);
+    }
+
+    private Outcome check(long afterSeconds) {
+        return cluster.poll(handler, new CheckEmptyDatacenter(NEW, true, false), afterSeconds);
+    }
+
+    private Outcome watch(String step, long afterSeconds) {
+        return watchers.addWarnings(REBUILDING, cluster.at(step), cluster.after(afterSeconds));
+    }
+
+    private List<List<String>> measuredRows() {
+        return cluster.notes.listMeasurements().get(0).rows();
+    }
+}

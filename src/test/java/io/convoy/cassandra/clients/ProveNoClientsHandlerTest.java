@@ -1,0 +1,155 @@
+package io.convoy.cassandra.clients;
+
+import static io.convoy.cassandra.clients.FakeClients.GOCQL;
+import static io.convoy.cassandra.clients.FakeClients.JAVA;
+import static io.convoy.cassandra.clients.FakeClients.OLD;
+import static io.convoy.cassandra.clients.FakeClients.objectionNames;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.run.Outcome;
+import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ProveNoClientsHandlerTest {
+
+    private static final ProveNoClients MOVED = new ProveNoClients(OLD, Duration.ofMinutes(10), Optional.of(true));
+    private static final ProveNoClients STANDSTILL = new ProveNoClients(OLD, Duration.ofSeconds(10));
+
+    private final FakeClients cluster = new FakeClients();
+    private final ProveNoClientsHandler handler = new ProveNoClientsHandler(cluster);
+
+    @Test
+    void theWholeQuietTimeMustPassAndToolsDoNotCount() {
+        cluster.oldNode.read(500);
+        cluster.oldNode.receive("reaper", JAVA, 900);
+
+        assertThat(poll(0)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(poll(599)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(poll(1)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void anIdlePoolOfAClientThatHasMovedPassesAndIsNamedInTheEvidence() {
+        connectToBoth(GOCQL);
+        poll(0);
+        cluster.oldNode.receive("shop", GOCQL, 120);
+
+        assertThat(poll(600)).isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+                .anyMatch(line -> line.contains("shop/gocql") && line.contains("HostFilter")));
+    }
+
+    @Test
+    void aClientThatWorksInBothDatacentersIsNamed() {
+        connectToBoth(GOCQL);
+        poll(0);
+        cluster.oldNode.serveReads("shop", GOCQL, 300);
+
+        assertThat(StepObjections.listIn(poll(60))).singleElement().satisfies(client -> {
+            assertThat(client.name()).isEqualTo("client:shop/gocql");
+            assertThat(client.detail()).contains("Sends requests", "HostFilter", "10.0.0.7");
+        });
+    }
+
+    @Test
+    void anyOtherIdleClientMayBeAForgottenJob() {
+        connectToBoth(JAVA);
+        cluster.oldNode.receive("reports", GOCQL, 3);
+
+        assertThat(objectionNames(poll(0))).containsExactly("client:reports/gocql", "client:shop/java");
+    }
+
+    @Test
+    void aStandstillAllowsNoIdlePool() {
+        connectToBoth(GOCQL);
+
+        assertThat(objectionNames(cluster.poll(handler, STANDSTILL, 0))).containsExactly("client:shop/gocql");
+    }
+
+    @Test
+    void aWaivedClientExplainsItsOwnRequestsOnly() {
+        cluster.oldNode.serveReads("shop", JAVA, 50);
+        cluster.waive(poll(0));
+        cluster.oldNode.serveReads("shop", JAVA, 50);
+        assertThat(poll(60)).isInstanceOf(Outcome.Waiting.class);
+
+        cluster.oldNode.serveReads("shop", JAVA, 50);
+        cluster.oldNode.read(1_000);
+        assertThat(poll(600)).isInstanceOf(Outcome.NeedsOperator.class);
+
+        cluster.oldNode.serveReads("shop", JAVA, 50);
+        assertThat(poll(600)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void aJobThatCameAndWentRestartsTheQuietTimeAndCallsTheOperator() {
+        poll(0);
+        cluster.oldNode.write();
+
+        assertThat(poll(590)).isInstanceOfSatisfying(Outcome.NeedsOperator.class, needs -> assertThat(
+                        needs.request().instructions())
+                .anyMatch(line -> line.contains("shop.orders (1)")));
+        assertThat(poll(599)).isInstanceOf(Outcome.NeedsOperator.class);
+        assertThat(poll(1)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void theLastRequestsOfAClientThatHasLeftCallNoOperator() {
+        cluster.oldNode.serveReads("shop", JAVA, 50);
+        poll(0);
+        cluster.oldNode.read(5);
+        cluster.oldNode.clients.clear();
+
+        assertThat(poll(5)).isInstanceOf(Outcome.Waiting.class);
+    }
+
+    @Test
+    void transactionsOfPaxosV2CountAlthoughNoTableShowsThem() {
+        poll(0);
+        cluster.oldNode.conditionalWrites = 2;
+        cluster.oldNode.prepares.put("shop", 2L);
+
+        assertThat(poll(600)).isInstanceOf(Outcome.NeedsOperator.class);
+    }
+
+    @Test
+    void aRestartVoidsTheQuietTimeButADroppedTableDoesNot() {
+        cluster.oldNode.read(70);
+        poll(0);
+        cluster.oldNode.startMillis++;
+        cluster.oldNode.reads.replaceAll((table, count) -> 0L);
+        assertThat(poll(600)).isInstanceOf(Outcome.Waiting.class);
+
+        cluster.oldNode.reads.clear();
+        assertThat(poll(600)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void aNodeThatCannotBeReadProvesNothingUnlessItsPortIsClosed() {
+        cluster.oldNode.isDown = true;
+        cluster.oldNode.failure = Optional.of("no answer");
+        assertThat(poll(0)).isInstanceOf(Outcome.Blocked.class);
+
+        cluster.oldNode.failure = Optional.of("connection refused");
+        assertThat(poll(0)).isInstanceOf(Outcome.Waiting.class);
+    }
+
+    @Test
+    void theMemoryOfAnEarlierReleaseStartsTheProofAgain() {
+        cluster.memory =
+                Optional.of("{\"taken\": \"2026-11-19T12:00:00Z\", \"requests\": {\"n1\": {\"shop.orders\": 7}}}");
+
+        assertThat(poll(0)).isInstanceOf(Outcome.Waiting.class);
+    }
+
+    private void connectToBoth(String driver) {
+        cluster.oldNode.receive("shop", driver, 3);
+        cluster.newNode.receive("shop", driver, 3);
+    }
+
+    private Outcome poll(long afterSeconds) {
+        return cluster.poll(handler, MOVED, afterSeconds);
+    }
+}

@@ -1,0 +1,96 @@
+package io.convoy.cassandra.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.convoy.cassandra.model.ClientHabits;
+import io.convoy.cassandra.model.CrossingLevel;
+import io.convoy.cassandra.model.KnownTools;
+import io.convoy.cassandra.model.RequestCounts;
+import io.convoy.cassandra.preflight.MoveRig;
+import io.convoy.cassandra.ring.TopologyObserver;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** Sends requests of known kinds through one node, and checks what its counters make of them. */
+public final class RequestCountScenario {
+
+    private static final KnownTools REAPER = new KnownTools(List.of(), List.of("reaper_db"));
+
+    private final MoveRig rig;
+    private final String address;
+
+    public RequestCountScenario(MoveRig rig, String address) {
+        this.rig = rig;
+        this.address = address;
+    }
+
+    /** Every node must be a replica of every row, so pass their number. */
+    public void run(int replicas) {
+        for (String keyspace : List.of("reaper_db", "locks")) {
+            rig.link()
+                    .cql(address)
+                    .change("CREATE KEYSPACE " + keyspace
+                            + " WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': " + replicas + "}");
+            rig.link().cql(address).change("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
+        }
+
+        assertThat(levels(during(() -> new TopologyObserver(rig.links()).observe(rig.cluster()))))
+                .as("Convoy's own reads")
+                .isEmpty();
+
+        ClientHabits reaper = during(() -> {
+            execute(
+                    "INSERT INTO reaper_db.t (id) VALUES (1) IF NOT EXISTS",
+                    ConsistencyLevel.QUORUM,
+                    ConsistencyLevel.SERIAL);
+            execute("SELECT * FROM reaper_db.t WHERE id = 1", ConsistencyLevel.QUORUM, ConsistencyLevel.SERIAL);
+        });
+        assertThat(levels(reaper)).contains(CrossingLevel.SERIAL);
+        assertThat(levels(reaper.without(REAPER))).isEmpty();
+        assertThat(reaper.without(REAPER).transactionKeyspaces()).isEmpty();
+
+        ClientHabits lock = during(() -> execute(
+                "INSERT INTO locks.t (id) VALUES (1) IF NOT EXISTS",
+                ConsistencyLevel.LOCAL_QUORUM,
+                ConsistencyLevel.LOCAL_SERIAL));
+        assertThat(levels(lock)).isEmpty();
+        assertThat(lock.without(REAPER).transactionKeyspaces()).containsExactly("locks");
+
+        ClientHabits quorum = during(
+                () -> execute("INSERT INTO locks.t (id) VALUES (2)", ConsistencyLevel.QUORUM, ConsistencyLevel.SERIAL));
+        assertThat(levels(quorum.without(REAPER))).containsExactly(CrossingLevel.QUORUM);
+    }
+
+    private ClientHabits during(Runnable requests) {
+        Map<String, RequestCounts> before = read();
+        requests.run();
+        return ClientHabits.between(before, read(), Duration.ofMinutes(1));
+    }
+
+    private Map<String, RequestCounts> read() {
+        return Map.of(
+                address,
+                RequestMetrics.of(
+                        rig.link().jmxNode(address), new NodeViews(rig.link().cql(address))));
+    }
+
+    private void execute(String query, ConsistencyLevel level, ConsistencyLevel serial) {
+        rig.link()
+                .cql(address)
+                .session()
+                .execute(SimpleStatement.newInstance(query)
+                        .setConsistencyLevel(level)
+                        .setSerialConsistencyLevel(serial)
+                        .setTimeout(Duration.ofMinutes(1)));
+    }
+
+    private static List<CrossingLevel> levels(ClientHabits habits) {
+        return Arrays.stream(CrossingLevel.values())
+                .filter(level -> !habits.perMinute(level).isEmpty())
+                .toList();
+    }
+}

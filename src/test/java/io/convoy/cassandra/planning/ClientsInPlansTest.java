@@ -1,0 +1,110 @@
+package io.convoy.cassandra.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.convoy.cassandra.model.ClientDriver;
+import io.convoy.cassandra.model.RingMaker;
+import io.convoy.cassandra.model.TestClusters;
+import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Target;
+import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClientsInPlansTest {
+
+    private static final String GOCQL = "github.com/apache/cassandra-gocql-driver v1.7.0";
+    private static final RingMaker WITH_LOCKS =
+            RingMaker.healthy().requests(Map.of("127.0.1.1", Map.of("CASWrite", 1L, "Prepare/billing", 1L)));
+
+    @Test
+    void eachClientIsListedOnceWithItsDriverAndItsRisk() {
+        ChangePlan plan = plan(
+                RingMaker.healthy()
+                        .client("shop", GOCQL, false)
+                        .client("shop", GOCQL, false)
+                        .client("jaeger", ClientDriver.NO_NAME, false)
+                        .client("billing $(x)", "DataStax Python Driver 3.25.0", false),
+                Map.of(),
+                Optional.empty());
+
+        assertThat(plan.findings())
+                .filteredOn(finding -> finding.subject().startsWith("client "))
+                .extracting(Finding::subject, Finding::severity)
+                .containsExactly(
+                        tuple("client jaeger/unnamed", Finding.Severity.WARNING),
+                        tuple("client shop/gocql", Finding.Severity.WARNING),
+                        tuple("client billing-x-/python", Finding.Severity.NOTE));
+    }
+
+    @Test
+    void moreConnectionsLeaveThePlanAsItIsAndANewClientLeavesItsFacts() {
+        ChangePlan one = plan(RingMaker.healthy().client("shop", GOCQL, false), Map.of(), Optional.empty());
+
+        assertThat(plan(
+                        RingMaker.healthy().client("shop", GOCQL, false).client("shop", GOCQL, false),
+                        Map.of(),
+                        Optional.empty()))
+                .isEqualTo(one);
+        assertThat(plan(RingMaker.healthy(), Map.of(), Optional.empty()).facts())
+                .isEqualTo(one.facts());
+    }
+
+    @Test
+    void aWaivedSchemaLockCausesNoDowntime() {
+        assertThat(ids(plan(WITH_LOCKS, Map.of("transactions:shop", "another keyspace"), Optional.empty())))
+                .anyMatch(id -> id.endsWith("stop-clients"));
+        assertThat(ids(plan(WITH_LOCKS, Map.of("transactions:billing", "a schema lock"), Optional.empty())))
+                .noneMatch(id -> id.endsWith("stop-clients"));
+    }
+
+    @Test
+    void theQuietTimeAppliesInBothDirectionsButNotToAStandstill() {
+        Duration quiet = Duration.ofDays(2);
+        ChangePlan plan = plan(WITH_LOCKS, Map.of(), Optional.of(quiet));
+
+        assertThat(plan.steps().stream()
+                        .flatMap(step -> Stream.concat(Stream.of(step.apply()), step.undo().step().stream())))
+                .filteredOn(ProveNoClients.class::isInstance)
+                .containsExactlyInAnyOrder(
+                        new ProveNoClients("dc_new", quiet, Optional.of(true)),
+                        new ProveNoClients("dc_old", Duration.ofSeconds(10)),
+                        new ProveNoClients("dc_new", Duration.ofSeconds(10)),
+                        new ProveNoClients("dc_old", quiet, Optional.of(true)));
+        assertThat(plan.steps()).allSatisfy(step -> Stream.concat(Stream.of(step.apply()), step.undo().step().stream())
+                .filter(ProveNoClients.class::isInstance)
+                .forEach(proof ->
+                        assertThat(step.limit()).as("%s", step.id()).isGreaterThan(((ProveNoClients) proof).apart())));
+    }
+
+    private static List<String> ids(ChangePlan plan) {
+        return plan.steps().stream().map(step -> step.id().value()).toList();
+    }
+
+    private static ChangePlan plan(RingMaker ring, Map<String, String> waivers, Optional<Duration> quiet) {
+        CassandraCluster orders = TestClusters.orders();
+        Target usual = orders.target().orElseThrow();
+        Target target = new Target(
+                        usual.strategy(),
+                        usual.datacenters(),
+                        usual.cutover(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        new Target.Clients(
+                                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), quiet))
+                .withWaivers(waivers);
+        Cluster cluster =
+                new CassandraCluster(orders.profile(), orders.datacenters(), orders.access(), Optional.of(target));
+        return new AddDatacenterPlan(TestClusters.POLICY).of("lab", cluster, Optional.of(ring.made()));
+    }
+}

@@ -1,0 +1,86 @@
+package io.convoy.manual;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.assertj.core.api.SoftAssertions;
+
+/** Clients that use the wrong datacenter during {@link FirstCassandraMoveIT}, and what the operator sees of them. */
+final class StrayClients {
+
+    private final OperatorShell shell;
+    private final RunObserver run;
+    private final SoftAssertions softly;
+    private final Path readerPid;
+    private final Path readerLog;
+
+    StrayClients(OperatorShell shell, RunObserver run, SoftAssertions softly) {
+        this.shell = shell;
+        this.run = run;
+        this.softly = softly;
+        this.readerPid = shell.pidDirectory().resolve("gocql-default");
+        this.readerLog = shell.root().resolve("gocql-default.log");
+    }
+
+    /** Call it before the server starts: the reader tries a node again after a second, so the server need not wait 70. */
+    void startReaderWithDefaultPolicy(String contactPoint) {
+        shell.run("export CONVOY_CASSANDRA_CLIENTS_RECONNECT_WAIT=25s");
+        shell.run("\"$TEST_ROOT/gocql\" default %s none /dev/null > '%s' 2>&1 & echo $! > '%s'"
+                .formatted(contactPoint, readerLog, readerPid));
+    }
+
+    void assertReaderStopsTheRunBeforeItMissesARow() throws IOException {
+        String step = run.awaitStep("-check-empty-europe-west3");
+        softly.assertThat(run.awaitExplanation("client:shop/gocql")).contains("HostFilter");
+        softly.assertThat(shell.run("convoy today")).contains("which has no data yet");
+        softly.assertThat(run.awaitStep("-check-empty-europe-west3")).isEqualTo(step);
+        ShopClients.stop(readerPid, readerLog);
+        softly.assertThat(readerLog).content().doesNotContain("MISSING");
+        softly.assertThat(shell.run("cat changeplans/orders/orders.md"))
+                .contains("client shop/gocql", "client shop/python");
+    }
+
+    /** The rebuild and the comparison take far longer than the job. */
+    void runJobDuringTheRebuild(String newNode) {
+        run.awaitStep("-rebuild-europe-west3");
+        runJob(newNode);
+    }
+
+    void assertEvidenceHasTheReaderAndTheJob() throws IOException {
+        softly.assertThat(findRows("Clients of europe-west3 before it was verified"))
+                .contains("client shop/gocql", "sent more than heartbeats", "[\"shop.carts\",\"\",\"1 request\"]");
+    }
+
+    /** The gate is polled once a minute, so a pause and its end bring the next poll forward. */
+    void assertLateJobStopsThePointOfNoReturn(String oldNode) throws IOException {
+        softly.assertThat(findRows("Clients of us-east during"))
+                .as("gocql's idle pool")
+                .contains("client shop/gocql");
+        shell.run("convoy pause orders");
+        run.awaitState("PAUSED");
+        runJob(oldNode);
+        shell.run("convoy resume orders");
+        run.awaitState("WAITING");
+
+        String explanation = run.awaitExplanation("shop.carts (1)");
+        Matcher name = Pattern.compile("client:requests@us-east/[^Z]+Z").matcher(explanation);
+        if (!name.find()) {
+            throw new AssertionError("No name to waive in: " + explanation);
+        }
+        shell.run("convoy waive orders " + name.group() + " --reason 'the job has moved'");
+        run.awaitExplanation("point of no return");
+    }
+
+    private void runJob(String node) {
+        shell.run(ShopClients.SHOP + "job " + node + " unused");
+    }
+
+    private String findRows(String title) throws IOException {
+        return run.readEvidence().findParents("columns").stream()
+                .filter(measurement -> measurement.path("title").asText().startsWith(title))
+                .map(measurement -> measurement.path("rows").toString())
+                .collect(Collectors.joining());
+    }
+}
