@@ -111,9 +111,9 @@ final class StepGlossary {
                 s -> "Every node of " + code(s.datacenter()) + " is up and normal in its rack ("
                         + counted(s.nodesPerRack()) + "), and all nodes agree on one schema.",
                 "Drivers learn about the new nodes. A driver with a local datacenter sends them no request. One without, such as gocql by default, does: change it first.",
-                "Changes of roles and rights while a datacenter leaves, in a rollback too: they fail from when its nodes"
-                        + " stop until it is out of system_auth. So do CREATE TABLE and DROP TABLE, after they have"
-                        + " taken effect: the creator of a table then has no rights to it. Pause such jobs meanwhile.");
+                "While a datacenter leaves, in a rollback too, Cassandra cannot write roles and rights, so CREATE TABLE and"
+                        + " DROP TABLE fail after they have taken effect. Convoy waits for open permits first, and grants"
+                        + " none until the datacenter is out of system_auth. Pause jobs that make such changes without a permit.");
         say(
                 VerifySettings.class,
                 s -> (s.beforeRoles()
