@@ -56,19 +56,22 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
     }
 
     /** Also names what may be hidden on a broker that could not be read: there an empty listing proves nothing. */
-    public List<StepObjection> listLosses() {
+    public List<StepObjection> listLosses(int expectedBrokers) {
         List<StepObjection> losses = new ArrayList<>(listHiddenTopics());
-        List<Integer> unread = listUnreadBrokers();
-        if (!unread.isEmpty()) {
+        if (!isComplete(expectedBrokers)) {
             deniedPatterns.stream()
                     .filter(pattern -> !hidden.contains(pattern))
                     .forEach(pattern -> losses.add(StepObjection.loss(
                             "hidden-topics",
                             pattern,
-                            "Convoy's login may not describe such topics, and cannot look for them in the log directories of brokers "
-                                    + unread)));
+                            "Convoy's login may not describe such topics, and not all log directories can be read")));
         }
         return losses;
+    }
+
+    /** Tells whether every log directory of so many brokers was read. */
+    public boolean isComplete(int expectedBrokers) {
+        return brokers.size() >= expectedBrokers && listUnreadBrokers().isEmpty();
     }
 
     /** Returns the size of each topic in the log directories, over all replicas. */

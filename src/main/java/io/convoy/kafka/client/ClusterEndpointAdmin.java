@@ -39,7 +39,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** One of two clusters between which topics and clients move: what is in it, and how far it was read. */
-public final class ClusterEndpointAdmin {
+public final class ClusterEndpointAdmin implements LogReader {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final int POLLS = 20;
@@ -211,6 +211,7 @@ public final class ClusterEndpointAdmin {
      * Whether no record that a consumer would get lies between an offset and the end: transactions leave marks and withdrawn
      * records there, which are never delivered and never committed as read.
      */
+    @Override
     public boolean isReadTo(PartitionId partition, long from, long end) {
         TopicPartition wanted = new TopicPartition(partition.topic(), partition.partition());
         try (Consumer<byte[], byte[]> reader = readers.open()) {

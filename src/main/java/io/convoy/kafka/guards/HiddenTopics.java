@@ -29,8 +29,7 @@ record HiddenTopics(List<String> names) {
         TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(known));
         context.notes().keep(key, new HiddenTopics(List.copyOf(visibility.hidden())));
         // The last reading of all directories stays in the evidence, beside the readings while the brokers stop.
-        boolean isComplete = visibility.brokers().stream()
-                .allMatch(broker -> broker.failure().isEmpty());
+        boolean isComplete = visibility.isComplete(1);
         context.notes()
                 .measure(
                         "kafka/log-directories/" + datacenter + (isComplete ? "" : "/partial"),
@@ -41,11 +40,11 @@ record HiddenTopics(List<String> names) {
         return visibility;
     }
 
-    static Optional<Outcome> raise(TopicVisibility visibility, StepContext context) {
+    static Optional<Outcome> raise(TopicVisibility visibility, int expectedBrokers, StepContext context) {
         return StepObjections.raise(
                 context,
                 "Nothing is deleted, because ACLs hide topics from Convoy. " + LoginRights.HOW_TO_GRANT,
-                visibility.listLosses(),
+                visibility.listLosses(expectedBrokers),
                 RECHECK);
     }
 }

@@ -55,8 +55,9 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         ClusterContents contents = clusters.openShared(context.cluster());
         String datacenter = findDatacenter(step, position.plan()).orElseThrow();
-        return HiddenTopics.raise(
-                HiddenTopics.read(contents, listLeaving(step, contents), datacenter, context), context);
+        Set<Integer> leaving = listLeaving(step, contents);
+        int expected = step instanceof RetireNodes retire ? retire.nodes().size() : leaving.size();
+        return HiddenTopics.raise(HiddenTopics.read(contents, leaving, datacenter, context), expected, context);
     }
 
     private static Optional<String> findDatacenter(Step step, ChangePlan plan) {

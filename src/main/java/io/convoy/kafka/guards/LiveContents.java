@@ -5,9 +5,20 @@ import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.acls.TopicVisibility;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.kafka.model.LogSpan;
+import io.convoy.kafka.model.PartitionId;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.common.TopicPartition;
 
 /** Reads a running cluster for the guards. */
 record LiveContents(ClusterEndpointAdmin admin) implements ClusterContents {
@@ -34,5 +45,51 @@ record LiveContents(ClusterEndpointAdmin admin) implements ClusterContents {
     @Override
     public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects) {
         return admin.through(AclReader::new).readVisibility(brokers, suspects);
+    }
+
+    @Override
+    public Map<PartitionId, LogSpan> readLogs() {
+        return admin.logs();
+    }
+
+    @Override
+    public List<GroupState> readGroups() {
+        return admin.groups();
+    }
+
+    @Override
+    public boolean isReadTo(PartitionId partition, long from, long end) {
+        return admin.isReadTo(partition, from, end);
+    }
+
+    @Override
+    public Function<PartitionId, Optional<Long>> readCopiedOffsets(String source) {
+        return admin.mirror(source).offsets()::of;
+    }
+
+    @Override
+    public Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source) {
+        List<TopicPartition> asked = partitions.stream()
+                .map(id -> new TopicPartition(id.topic(), id.partition()))
+                .toList();
+        return admin.through((client, answers) -> {
+            Map<Long, String> transactionalIds = new HashMap<>();
+            answers.of(client.listTransactions().all(), "listing transactions")
+                    .forEach(listing -> transactionalIds.put(listing.producerId(), listing.transactionalId()));
+            return answers.of(client.describeProducers(asked).all(), "describing producers").entrySet().stream()
+                    .filter(partition -> partition.getValue().activeProducers().stream()
+                            .anyMatch(producer -> isOtherProducer(producer, transactionalIds, source)))
+                    .map(partition -> partition.getKey().topic())
+                    .collect(Collectors.toSet());
+        });
+    }
+
+    /** MirrorMaker writes only in transactions. A transactional producer that no id names any more may be an earlier one of its own. */
+    private static boolean isOtherProducer(ProducerState producer, Map<Long, String> transactionalIds, String source) {
+        String id = transactionalIds.get(producer.producerId());
+        return id == null
+                ? producer.coordinatorEpoch().isEmpty()
+                        && producer.currentTransactionStartOffset().isEmpty()
+                : !id.startsWith(source + "-mm2-");
     }
 }

@@ -45,8 +45,8 @@ public final class DrainOutPlan {
     private String summary() {
         return target + " becomes a separate cluster with the topics of " + source
                 + ". Consumers read both clusters, then producers write to the new one, and " + source
-                + " is given up when every group has read every partition to its end. No record is copied and none is"
-                + " lost. The order of records is kept before and after the switch but not across it, offsets start"
+                + " is given up when every group has read every partition to its end. No record is copied."
+                + " The order of records is kept before and after the switch but not across it, offsets start"
                 + " again, and records that have been read stay behind with " + source + ".";
     }
 
@@ -98,7 +98,7 @@ public final class DrainOutPlan {
                 measurements.after("drain"),
                 drafts.pointOfNoReturn(
                         "From here on the brokers of " + source + " are stopped and their data is deleted.",
-                        "Every group has read everything, but reading it again needs " + source + "."),
+                        "The groups have read their topics to the end, but reading them again needs " + source + "."),
                 drafts.leave(),
                 drafts.retire());
     }
@@ -128,7 +128,7 @@ public final class DrainOutPlan {
                 .within(Duration.ofDays(1))
                 .because("A forgotten group would read nothing after the switch.")
                 .undoneBy(
-                        new DrainTopics(target, TwoClusterDrafts.APART),
+                        new DrainTopics(target, drafts.quietTime()),
                         "Records that producers have sent there are read to the end before any consumer leaves.");
     }
 
@@ -145,7 +145,7 @@ public final class DrainOutPlan {
                         "drain",
                         "drain-" + source,
                         "Wait until every group has read " + source + " to its end",
-                        new DrainTopics(source, TwoClusterDrafts.APART),
+                        new DrainTopics(source, drafts.quietTime()),
                         DRAINING)
                 .within(DRAINING_AT_MOST)
                 .because("A group would lose the records that it has not read when the source is deleted.")

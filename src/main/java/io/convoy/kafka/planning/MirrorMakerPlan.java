@@ -2,7 +2,9 @@ package io.convoy.kafka.planning;
 
 import io.convoy.kafka.measurements.MeasurementDrafts;
 import io.convoy.kafka.model.GroupState;
+import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.TopicShape;
 import io.convoy.kafka.twoclusters.MirrorSettings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
@@ -12,22 +14,28 @@ import io.convoy.plan.model.Finding.Severity;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.StepDraft;
 import io.convoy.plan.model.TwoClusterStep.LeaveGroups;
+import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.plan.model.TwoClusterStep.MirrorTopics;
 import io.convoy.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * How a cluster is left by mirroring it: MirrorMaker copies records and offsets to a second cluster, consumers go over, then
- * producers, and MirrorMaker stops when it has copied the last record. Pure.
+ * producers, and the source is deleted when its last record is copied. Pure.
  */
 public final class MirrorMakerPlan {
 
     public static final String STRATEGY = "kafka-mirror-maker";
 
     private static final long NEARLY = 1_000;
+
+    private static final String TIMESTAMP_TYPE = "message.timestamp.type";
     /** Some rounds in which MirrorMaker writes the offsets of groups. */
     private static final Duration SETTLED = MirrorSettings.OFFSETS_EVERY.multipliedBy(3);
 
@@ -55,8 +63,8 @@ public final class MirrorMakerPlan {
     private String summary() {
         return target + " becomes a separate cluster, to which MirrorMaker copies the topics of " + source
                 + (mirror.prefix().isEmpty() ? "" : " as " + mirror.prefix() + "…")
-                + " and the offsets of its groups. Consumers move first, then producers, and MirrorMaker stops when it"
-                + " has copied the last record. No record is lost; some may be read twice. The order of records is not"
+                + " and the offsets of its groups. Consumers move first, then producers, and the source is deleted when"
+                + " its last record is copied. Some records may be read twice. The order of records is not"
                 + " kept across the producers' switch, and transactions do not arrive as a whole.";
     }
 
@@ -74,6 +82,7 @@ public final class MirrorMakerPlan {
                 "Every record is copied once, but offsets differ between the clusters: consumers get the last records that"
                         + " they read before their switch again, and may see part of a transaction.",
                 "Consumers that cannot tolerate this must keep track of what they have processed."));
+        timestampFinding().ifPresent(findings::add);
         findings.addAll(workers.findings());
         if (!mirror.needed().isEmpty()) {
             findings.add(new Finding(
@@ -93,8 +102,9 @@ public final class MirrorMakerPlan {
         steps.add(drafts.topics(
                         "topics",
                         "make-topics",
-                        "MirrorMaker would create them all with the same replication factor, and producers need the"
-                                + " original one.")
+                        "Create the topics of " + source + " in " + target,
+                        topics(keepingTimestamps()),
+                        "MirrorMaker would create them all with the same replication factor, and producers need the original one. For now they use CreateTime and have no limits on timestamps, so that copies keep the time of their originals.")
                 .notUndone("They hold only copies and are deleted with their brokers."));
         steps.add(drafts.access());
         MeasurementDrafts measurements = MeasurementDrafts.ofTwoClusters(source, target);
@@ -105,6 +115,38 @@ public final class MirrorMakerPlan {
         steps.add(measurements.after("producers"));
         steps.addAll(retirement());
         return steps;
+    }
+
+    /** Topics with a prefix never get anything but copies, so they always keep timestamps. */
+    private MakeTopics topics(Map<String, String> forCopies) {
+        return mirror.prefix().isEmpty()
+                ? new MakeTopics(
+                        source,
+                        target,
+                        Optional.of(forCopies).filter(settings -> !settings.isEmpty()),
+                        Optional.empty())
+                : new MakeTopics(source, target, Optional.of(keepingTimestamps()), Optional.of(mirror.prefix()));
+    }
+
+    private static Map<String, String> keepingTimestamps() {
+        Map<String, String> settings = new TreeMap<>(MirrorSettings.NO_TIMESTAMP_LIMITS);
+        settings.put(TIMESTAMP_TYPE, "CreateTime");
+        return settings;
+    }
+
+    private Optional<Finding> timestampFinding() {
+        List<String> topics = move.topics().stream()
+                .filter(topic -> "LogAppendTime".equals(topic.settings().get(TIMESTAMP_TYPE)))
+                .map(TopicShape::name)
+                .toList();
+        return topics.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        Severity.WARNING,
+                        "timestamps",
+                        "These topics use LogAppendTime: " + Objection.names(topics)
+                                + ". Copies keep their timestamps until the producers' switch begins; later ones get the time of the copy. So does a topic that is created during the move, if LogAppendTime is the brokers' default.",
+                        "Move the producers soon after the point of no return."));
     }
 
     private List<StepDraft> mirroring() {
@@ -216,6 +258,24 @@ public final class MirrorMakerPlan {
                 drafts.pointOfNoReturn(
                         "From here on producers may write to " + target + ", and " + source + " does not get it.",
                         "MirrorMaker copies in one direction only."),
+                StepDraft.of(
+                                "producers",
+                                "mirror-before-switch",
+                                "Check that MirrorMaker has kept up",
+                                new MirrorTopics(source, target, NEARLY),
+                                TwoClusterDrafts.LOOK)
+                        .within(Duration.ofDays(1))
+                        .because(
+                                "After the next step, copies to a LogAppendTime topic get the time at which they are copied.")
+                        .notUndone("This step changes nothing."),
+                drafts.topics(
+                                "producers",
+                                "set-timestamp-type",
+                                "Give the topics in " + target + " the timestamp type of " + source,
+                                topics(MirrorSettings.NO_TIMESTAMP_LIMITS),
+                                "Producers rely on it. Topics that were created in " + source
+                                        + " meanwhile get their settings too.")
+                        .notUndone("The point of no return has been passed."),
                 drafts.producersGo()
                         .because("Producers move last: until now every record was in both clusters.")
                         .notUndone("The point of no return has been passed."),
@@ -228,16 +288,23 @@ public final class MirrorMakerPlan {
                                 TwoClusterDrafts.PER_NODE)
                         .because("Records that have not been copied would be lost with " + source + ".")
                         .notUndone("This step changes nothing."),
+                drafts.topics(
+                                "producers",
+                                "set-timestamp-limits",
+                                "Give the topics in " + target + " the timestamp limits of " + source,
+                                topics(Map.of()),
+                                "Any earlier, they could have refused a copy. All other settings are aligned with the source once more.")
+                        .notUndone("The point of no return has been passed."),
                 drafts.arriving());
     }
 
     private List<StepDraft> retirement() {
         return List.of(
                 drafts.leave(),
+                drafts.retire(),
                 StepDraft.of("retirement", "stop-mirror", "Stop MirrorMaker", mirror.stop(), TwoClusterDrafts.PER_NODE)
-                        .because("There is nothing left to copy, and it would report errors when " + source
-                                + " is gone.")
-                        .notUndone("The point of no return has been passed."),
-                drafts.retire());
+                        .because("It runs until " + source
+                                + " is gone, so that it copies late records too. It logs errors meanwhile.")
+                        .notUndone("The point of no return has been passed."));
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.kafka.planning;
 
+import io.convoy.base.DurationWords;
 import io.convoy.inventory.model.Counted;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.Cutover;
@@ -33,7 +34,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
     static final Duration PER_NODE = Duration.ofMinutes(1);
     static final Duration PEOPLE = Duration.ofMinutes(15);
     static final Duration PEOPLE_AT_MOST = Duration.ofDays(7);
-    static final Duration APART = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_QUIET = Duration.ofMinutes(10);
 
     private static final int TOPICS_A_SECOND = 20;
 
@@ -87,12 +88,31 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                 .notUndone("This step changes nothing.");
     }
 
+    /** Returns for how long a cluster must get no record before its producers count as gone. */
+    Duration quietTime() {
+        return move.nodes()
+                .cluster()
+                .target()
+                .map(Target::clients)
+                .flatMap(Target.Clients::quiet)
+                .orElse(DEFAULT_QUIET);
+    }
+
     StepDraft topics(String phase, String word, String why) {
+        return topics(
+                phase,
+                word,
+                "Create the topics of " + source() + " in " + target(),
+                new MakeTopics(source(), target()),
+                why);
+    }
+
+    StepDraft topics(String phase, String word, String title, MakeTopics step, String why) {
         return StepDraft.of(
                         phase,
                         word,
-                        "Create the topics of " + source() + " in " + target(),
-                        new MakeTopics(source(), target()),
+                        title,
+                        step,
                         Duration.ofSeconds(10 + move.topics().size() / TOPICS_A_SECOND))
                 .because(why);
     }
@@ -140,9 +160,9 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "producers",
                         "quiet-" + source(),
                         "Check that no producer writes to " + source() + " any more",
-                        new AwaitQuiet(source(), APART),
-                        APART.multipliedBy(2))
-                .within(Duration.ofDays(1))
+                        new AwaitQuiet(source(), quietTime()),
+                        quietTime().plus(LOOK))
+                .within(quietTime().plusDays(1))
                 .because(
                         "A forgotten producer would write records that no consumer reads, and fail when the source stops.")
                 .notUndone("This step changes nothing.");
@@ -154,7 +174,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "arriving-" + target(),
                         "Check that records arrive in " + target(),
                         new AwaitWrites(target()),
-                        APART)
+                        LOOK)
                 .within(Duration.ofDays(1))
                 .because("Stopped producers write nothing to the old cluster either. Only this step shows that they"
                         + " write to the new one.")
@@ -196,7 +216,10 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                                 move.sourceBroker(),
                                 move.seen().map(Seen::view)),
                         PER_NODE)
-                .because("They have no client any more.")
+                .because(
+                        "Right before they stop, Convoy checks again that no topic is hidden from it, that none has grown for "
+                                + DurationWords.of(quietTime())
+                                + " (target.clientsQuiet), and that the last records have been read or copied. It cannot see a producer that writes more rarely.")
                 .notUndone("The point of no return has been passed.");
     }
 }

@@ -1,19 +1,22 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.run.StepHandler;
-import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.Objection;
-import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.model.PartitionId;
 import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Sees that the end of every partition stands still. */
 @Singleton
-class AwaitQuietHandler implements StepHandler<AwaitQuiet, WriteQuiescence> {
+class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
 
     private static final Duration SOON = Duration.ofSeconds(2);
 
@@ -29,22 +32,23 @@ class AwaitQuietHandler implements StepHandler<AwaitQuiet, WriteQuiescence> {
     }
 
     @Override
-    public Class<WriteQuiescence> memoryType() {
-        return WriteQuiescence.class;
-    }
-
-    @Override
-    public Outcome advance(AwaitQuiet step, StepContext context, StepMemory<WriteQuiescence> memory) {
-        ReadingView view = links.side(context.cluster(), step.datacenter()).reading();
-        WriteQuiescence stillness = WriteQuiescence.of(view, context.now(), memory);
-        if (stillness.length().compareTo(step.apart()) >= 0) {
-            return Outcome.done("The ends of all " + view.logs().size() + " partitions of " + step.datacenter()
-                    + " have not changed for " + stillness.length().toSeconds() + " s");
+    public Outcome advance(AwaitQuiet step, StepContext context) {
+        Map<PartitionId, LogSpan> logs =
+                links.side(context.cluster(), step.datacenter()).logs();
+        EndOffsets ends = EndOffsets.observe(step.datacenter(), logs, Set.of(), context);
+        Duration quiet = ends.quietFor(context.now());
+        if (quiet.compareTo(step.apart()) >= 0) {
+            return Outcome.done("The ends of all " + logs.size() + " partitions of " + step.datacenter()
+                    + " have not changed for " + quiet.toSeconds() + " s");
         }
-        String words = stillness.grown().isEmpty()
-                ? "Nothing was written to " + step.datacenter() + " for "
-                        + stillness.length().toSeconds() + " of " + step.apart().toSeconds() + " s"
-                : "Producers still write to " + step.datacenter() + ": topics " + Objection.names(stillness.grown());
-        return Outcome.waiting(words, SOON);
+        List<String> written = ends.listChangedWithin(step.apart(), context.now());
+        String waited = "Nothing was written for " + quiet.toSeconds() + " of "
+                + step.apart().toSeconds() + " s";
+        return Outcome.waiting(
+                written.isEmpty()
+                        ? waited
+                        : "Producers still write to " + step.datacenter() + ": topics " + Objection.names(written)
+                                + ". " + waited,
+                SOON);
     }
 }

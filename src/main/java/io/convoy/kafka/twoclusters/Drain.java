@@ -2,27 +2,31 @@ package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.Progress;
 import io.convoy.inventory.model.Counted;
-import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.LogReader;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.ReadingView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What every group of a cluster still has to read.
  *
  * @param unread by group, the partitions that it has not read to the end, with how many offsets are left in each
  */
-record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread) {
+public record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread) {
 
     /** Of more than so many offsets some are records; fewer may be marks of transactions, which nobody commits as read. */
     static final long MARKS_AT_MOST = 10_000;
 
-    static Drain of(ClusterEndpointAdmin side, ReadingView view) {
+    public static Drain of(LogReader side, ReadingView view) {
         Map<String, Map<PartitionId, Long>> unread = new TreeMap<>();
         for (GroupState group : view.groups()) {
             Map<PartitionId, Long> left = left(side, view, group);
@@ -33,14 +37,36 @@ record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread) {
         return new Drain(view, unread);
     }
 
-    /** Partitions with records that some group of the topic has not read, or that no group reads at all. */
-    static List<PartitionId> precious(ClusterEndpointAdmin side, ReadingView view) {
-        List<PartitionId> precious = new ArrayList<>(view.unclaimed());
-        of(side, view).unread().values().forEach(partitions -> precious.addAll(partitions.keySet()));
-        return precious.stream().distinct().sorted().toList();
+    /** Lists the topics with a partition whose records no group has read to the end. */
+    public Set<String> listUnreadTopics() {
+        Map<String, List<String>> readers = new HashMap<>();
+        view.groups().forEach(group -> group.topics()
+                .forEach(topic ->
+                        readers.computeIfAbsent(topic, any -> new ArrayList<>()).add(group.name())));
+        return view.logs().entrySet().stream()
+                .filter(log -> !log.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(partition -> readers.getOrDefault(partition.topic(), List.of()).stream()
+                        .allMatch(group -> unread.getOrDefault(group, Map.of()).containsKey(partition)))
+                .map(PartitionId::topic)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Map<PartitionId, Long> left(ClusterEndpointAdmin side, ReadingView view, GroupState group) {
+    /** Lists the topics in which every partition is empty or was read to its end by some group. */
+    public Set<String> listDrainedTopics() {
+        Set<String> drained = new TreeSet<>(view.written().keySet());
+        drained.removeAll(listUnreadTopics());
+        return drained;
+    }
+
+    /** Describes the lag of each group that has one. */
+    public Map<String, String> describeLags() {
+        return view.groups().stream()
+                .filter(group -> unread.containsKey(group.name()))
+                .collect(Collectors.toMap(GroupState::name, group -> words(group, behind(group))));
+    }
+
+    private static Map<PartitionId, Long> left(LogReader side, ReadingView view, GroupState group) {
         Map<PartitionId, Long> left = new TreeMap<>();
         view.unread(group).forEach((partition, from) -> {
             long end = view.log(partition).end();
@@ -49,10 +75,6 @@ record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread) {
             }
         });
         return left;
-    }
-
-    boolean isDone() {
-        return unread.isEmpty();
     }
 
     Progress progress() {
@@ -81,9 +103,7 @@ record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread) {
         }
         String lag = "lags by " + behind + " in "
                 + Counted.of(unread.getOrDefault(group.name(), Map.of()).size(), "partition");
-        return group.isAtWork()
-                ? lag
-                : lag + " and has no active member: start its consumers, or delete the group if it is not needed";
+        return group.isAtWork() ? lag : lag + " and has no active member: start its consumers";
     }
 
     private OptionalDouble fraction(GroupState group, long behind) {

@@ -1,26 +1,29 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.run.StepHandler;
-import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.PartitionId;
-import io.convoy.kafka.model.ReadingView;
 import io.convoy.plan.model.TwoClusterStep.DrainTopics;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Watches a cluster until every group has read all of it, while nobody writes to it any more. */
 @Singleton
-class DrainTopicsHandler implements StepHandler<DrainTopics, WriteQuiescence> {
+class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
 
     private static final Duration SOON = Duration.ofSeconds(2);
+
+    /** After this time a group that has members and still lags is shown to the operator too: it may never commit. */
+    private static final Duration USUAL_DRAIN = Duration.ofHours(1);
 
     private final KafkaConnections links;
 
@@ -34,27 +37,33 @@ class DrainTopicsHandler implements StepHandler<DrainTopics, WriteQuiescence> {
     }
 
     @Override
-    public Class<WriteQuiescence> memoryType() {
-        return WriteQuiescence.class;
-    }
-
-    @Override
-    public Outcome advance(DrainTopics step, StepContext context, StepMemory<WriteQuiescence> memory) {
+    public Outcome advance(DrainTopics step, StepContext context) {
         ClusterEndpointAdmin side = links.side(context.cluster(), step.datacenter());
-        ReadingView view = side.reading();
-        WriteQuiescence stillness = WriteQuiescence.of(view, context.now(), memory);
-        Drain drain = Drain.of(side, view);
-        return drain.isDone() && stillness.length().compareTo(step.apart()) >= 0
-                ? new Outcome.Done(evidence(drain, stillness))
-                : new Outcome.Waiting(drain.progress(), SOON);
+        Drain drain = Drain.of(side, side.reading());
+        Duration quiet = EndOffsets.observe(step.datacenter(), drain.view().logs(), drain.listDrainedTopics(), context)
+                .quietFor(context.now());
+        Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
+        if (lags.isEmpty()) {
+            return quiet.compareTo(step.apart()) >= 0
+                    ? GroupWaivers.done(evidence(drain, quiet), drain.describeLags())
+                    : Outcome.waiting(
+                            "No group lags. Nothing was written for " + quiet.toSeconds() + " of "
+                                    + step.apart().toSeconds() + " s",
+                            SOON);
+        }
+        if (context.now().isBefore(context.attemptStarted().plus(USUAL_DRAIN))) {
+            drain.view().groups().stream().filter(GroupState::isAtWork).forEach(group -> lags.remove(group.name()));
+        }
+        return GroupWaivers.raise(context, "Groups have not read " + step.datacenter() + " to its end", lags, SOON)
+                .orElseGet(() -> new Outcome.Waiting(drain.progress(), SOON));
     }
 
-    private static List<String> evidence(Drain drain, WriteQuiescence stillness) {
+    private static List<String> evidence(Drain drain, Duration quiet) {
         List<String> evidence = new ArrayList<>();
-        evidence.add("Nothing was written for " + stillness.length().toSeconds() + " s, and all "
-                + drain.view().groups().size() + " groups have committed to the end of every partition");
-        drain.view()
-                .groups()
+        evidence.add("Nothing was written for " + quiet.toSeconds()
+                + " s, and the groups have committed to the end of every partition that they read");
+        drain.view().groups().stream()
+                .filter(group -> !drain.unread().containsKey(group.name()))
                 .forEach(group -> evidence.add(group.name() + ": read to the end of "
                         + Counted.of(group.committed().size(), "partition") + ", with "
                         + Counted.of(group.members(), "live member")));

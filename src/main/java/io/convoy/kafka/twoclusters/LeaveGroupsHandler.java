@@ -3,16 +3,17 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
-import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.OtherGroup;
 import io.convoy.plan.model.TwoClusterStep.LeaveGroups;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Waits until nobody reads in a cluster that is about to stop. */
 @Singleton
@@ -34,22 +35,22 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
     @Override
     public Outcome advance(LeaveGroups step, StepContext context) {
         ClusterEndpointAdmin side = links.side(context.cluster(), step.datacenter());
-        List<String> left = atWork(side.groups(), side.otherGroups());
-        return left.isEmpty()
-                ? Outcome.done("No group has an active member in " + step.datacenter())
-                : new Outcome.Blocked(
-                        "Groups still read in " + step.datacenter() + ": " + Objection.names(left)
-                                + ". Remove its addresses from their configuration",
-                        LATER);
+        Map<String, String> left = atWork(side.groups(), side.otherGroups());
+        return GroupWaivers.raise(
+                        context,
+                        "Remove the addresses of " + step.datacenter() + " from the groups that still read there",
+                        left,
+                        LATER)
+                .orElseGet(() ->
+                        GroupWaivers.done(List.of("No group has an active member in " + step.datacenter()), left));
     }
 
-    static List<String> atWork(List<GroupState> groups, List<OtherGroup> others) {
-        return Stream.concat(
-                        groups.stream()
-                                .filter(GroupState::isAtWork)
-                                .map(group -> group.name() + " (" + group.members() + " members)"),
-                        others.stream().filter(OtherGroup::isAtWork).map(OtherGroup::name))
-                .sorted()
-                .toList();
+    static Map<String, String> atWork(List<GroupState> groups, List<OtherGroup> others) {
+        Map<String, String> active = new TreeMap<>();
+        groups.stream()
+                .filter(GroupState::isAtWork)
+                .forEach(group -> active.put(group.name(), Counted.of(group.members(), "member")));
+        others.stream().filter(OtherGroup::isAtWork).forEach(group -> active.put(group.name(), "has members"));
+        return active;
     }
 }

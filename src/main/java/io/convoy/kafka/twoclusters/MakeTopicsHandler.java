@@ -5,6 +5,7 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.TopicShape;
@@ -34,7 +35,9 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
 
     @Override
     public Outcome advance(MakeTopics step, StepContext context) {
-        List<TopicShape> wanted = links.side(context.cluster(), step.source()).topics();
+        DestinationInUse.keep(context.notes());
+        List<TopicShape> wanted = TopicCopy.listWanted(
+                links.side(context.cluster(), step.source()).topics(), step);
         ClusterEndpointAdmin destination = links.side(context.cluster(), step.destination());
         int brokers = destination.brokers().ids().size();
         TopicCopy copy = TopicCopy.of(wanted, destination.topics(), brokers);
@@ -44,7 +47,7 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
                     + Objection.names(copy.conflicts()));
         }
         if (copy.isDone()) {
-            return Outcome.done(evidence(wanted, copy, brokers));
+            return Outcome.done(evidence(step, wanted, copy, brokers));
         }
         carryOut(copy, destination);
         return Outcome.waiting(
@@ -66,7 +69,7 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
         }
     }
 
-    private static String[] evidence(List<TopicShape> wanted, TopicCopy copy, int brokers) {
+    private static String[] evidence(MakeTopics step, List<TopicShape> wanted, TopicCopy copy, int brokers) {
         List<String> fewer = wanted.stream()
                 .filter(topic -> topic.replicationFactor() > brokers)
                 .map(TopicShape::name)
@@ -76,7 +79,10 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
                                 + wanted.stream()
                                         .mapToInt(TopicShape::partitions)
                                         .sum()
-                                + " partitions exist, with the same configuration",
+                                + " partitions exist, with the same configuration"
+                                + step.forCopies()
+                                        .map(settings -> " except that copies have " + settings)
+                                        .orElse(""),
                         fewer.isEmpty()
                                 ? ""
                                 : "With " + brokers + " replicas only, because there are no more brokers: "

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * whose parts have given up is stopped for that.
  */
 @Singleton
-class MirrorKeeper {
+public class MirrorKeeper {
 
     /** Between restarts: it takes a while until it says that it is at work again. */
     private static final Duration BACKOFF = Duration.ofMinutes(2);
@@ -85,6 +85,12 @@ class MirrorKeeper {
         this.provisioner = provisioner;
         this.failures = failures;
         this.backoff = backoff;
+    }
+
+    /** Restarts what has died or failed, and describes that with what the operator has to do; empty while all of it works. */
+    public Optional<String> keepRunning(Cluster cluster, Instant now) {
+        return tend(cluster, now)
+                .map(trouble -> (trouble.detail() + ". " + String.join(" ", trouble.instructions())).strip());
     }
 
     /** Why it does not copy everything at the moment; empty while it does. */

@@ -23,6 +23,17 @@ public record MirrorSettings(TwoClusterMigration move) {
     public static final int PORT = 8083;
     public static final Duration OFFSETS_EVERY = Duration.ofSeconds(3);
 
+    /** With a limit, the destination would refuse the copies of old records. */
+    public static final Map<String, String> NO_TIMESTAMP_LIMITS = Map.of(
+            "message.timestamp.before.max.ms",
+            String.valueOf(Long.MAX_VALUE),
+            "message.timestamp.after.max.ms",
+            String.valueOf(Long.MAX_VALUE));
+
+    /** MirrorMaker's default exclusions, and every timestamp setting: it would otherwise restore the limits while it copies. */
+    private static final String UNSYNCED_SETTINGS =
+            ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable, min.insync.replicas";
+
     private static final String POLICIES = "org.apache.kafka.connect.mirror.";
     private static final int REPLICAS = 3;
     private static final int TASKS_A_WORKER = 4;
@@ -129,6 +140,7 @@ public record MirrorSettings(TwoClusterMigration move) {
     private static void everything(Map<String, String> properties, String flow) {
         properties.put(flow + "topics", ".*");
         properties.put(flow + "topics.exclude", InternalTopics.PATTERN);
+        properties.put(flow + "config.properties.exclude", UNSYNCED_SETTINGS);
         properties.put(flow + "groups", ".*");
         properties.put(flow + "groups.exclude", NOTHING);
     }

@@ -6,6 +6,7 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
+import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.MirrorOffsets;
 import io.convoy.kafka.model.LogSpan;
@@ -41,18 +42,13 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
 
     @Override
     public Outcome advance(MirrorTopics step, StepContext context) {
+        DestinationInUse.keep(context.notes());
         ClusterEndpointAdmin source = links.side(context.cluster(), step.source());
         Map<PartitionId, LogSpan> logs = source.logs();
         MirrorOffsets copied = links.side(context.cluster(), step.destination())
                 .mirror(step.source())
                 .offsets();
-        Map<PartitionId, Long> left = new TreeMap<>();
-        logs.forEach((partition, log) -> {
-            long from = copied.of(partition).orElse(log.start());
-            if (log.behind(from) > step.behind() && !isCopied(source, partition, from, log)) {
-                left.put(partition, log.behind(from));
-            }
-        });
+        Map<PartitionId, Long> left = MirrorBacklog.find(logs, copied::of, source, step.behind());
         boolean isLast = step.behind() == 0;
         // Whoever gives up the source relies on it: that it had copied nearly all before it failed is not enough.
         Optional<MirrorKeeper.Trouble> trouble =
@@ -64,11 +60,6 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         Progress progress = progress(logs, left);
         return trouble.map(found -> found.outcome(progress.with(found.detail()), SOON))
                 .orElseGet(() -> new Outcome.Waiting(progress, SOON));
-    }
-
-    /** Marks of transactions at the end are not copied, and it never says that it has. */
-    private static boolean isCopied(ClusterEndpointAdmin source, PartitionId partition, long from, LogSpan log) {
-        return log.behind(from) <= Drain.MARKS_AT_MOST && source.isReadTo(partition, from, log.end());
     }
 
     private static Progress progress(Map<PartitionId, LogSpan> logs, Map<PartitionId, Long> left) {

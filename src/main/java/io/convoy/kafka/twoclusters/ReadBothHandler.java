@@ -3,6 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.Objection;
@@ -35,12 +36,13 @@ class ReadBothHandler implements StatelessHandler<ReadBoth> {
         List<GroupState> destination =
                 links.side(context.cluster(), step.destination()).groups();
         Readers readers = Readers.compare(source, destination);
-        return readers.missing().isEmpty()
-                ? new Outcome.Done(evidence(step, readers))
-                : new Outcome.Blocked(
-                        "Not every group of " + step.source() + " reads " + step.destination() + " too: "
-                                + Objection.names(readers.missing()),
-                        LATER);
+        DestinationInUse.keep(context.notes());
+        return GroupWaivers.raise(
+                        context,
+                        "Not every group of " + step.source() + " reads " + step.destination() + " too",
+                        readers.missing(),
+                        LATER)
+                .orElseGet(() -> GroupWaivers.done(evidence(step, readers), readers.missing()));
     }
 
     private static List<String> evidence(ReadBoth step, Readers readers) {

@@ -1,8 +1,10 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.Objection;
@@ -10,9 +12,10 @@ import io.convoy.plan.model.TwoClusterStep.ReadThere;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Sees groups at work in the destination, on the copies of what they have read in the source. */
 @Singleton
@@ -36,33 +39,70 @@ class ReadThereHandler implements StatelessHandler<ReadThere> {
         List<GroupState> source = links.side(context.cluster(), step.source()).groups();
         List<GroupState> destination =
                 links.side(context.cluster(), step.destination()).groups();
-        Set<String> lacking = new TreeSet<>();
-        step.groups().forEach(name -> lacking.addAll(lacking(step, group(name, source), group(name, destination))));
+        DestinationInUse.keep(context.notes());
+        Map<String, String> lacks = findLacks(step, source, destination, Subscriptions.find(context.notes()));
+        List<String> active = step.groups().stream()
+                .filter(group -> !lacks.containsKey(group))
+                .toList();
+        return GroupWaivers.raise(context, "Not every group reads in " + step.destination(), lacks, LATER)
+                .orElseGet(() -> GroupWaivers.done(
+                        List.of("Active in " + step.destination() + ", on all their topics: "
+                                + String.join(", ", active)),
+                        lacks));
+    }
+
+    /** Returns what each group lacks. Only a group that was never seen reading is expected on all topics for which it has offsets. */
+    static Map<String, String> findLacks(
+            ReadThere step, List<GroupState> source, List<GroupState> destination, Subscriptions seen) {
+        Map<String, String> lacks = new TreeMap<>();
+        for (String name : step.groups()) {
+            GroupState there = group(name, destination);
+            List<String> topics = seen
+                    .topicsByGroup()
+                    .getOrDefault(name, group(name, source).topics())
+                    .stream()
+                    .map(topic -> step.prefix() + topic)
+                    .filter(topic -> !there.topicsNow().contains(topic))
+                    .sorted()
+                    .toList();
+            if (!there.isAtWork()) {
+                lacks.put(name, "no live member");
+            } else if (!topics.isEmpty()) {
+                lacks.put(name, "does not read " + Objection.names(topics));
+            }
+        }
         source.stream()
                 .filter(GroupState::isAtWork)
-                .forEach(group -> lacking.add(group.name() + " (still reads in " + step.source() + ")"));
-        return lacking.isEmpty()
-                ? Outcome.done("Active in " + step.destination() + ", on all their topics: "
-                        + String.join(", ", step.groups()))
-                : new Outcome.Blocked(
-                        "Not every group reads in " + step.destination() + ": " + Objection.names(lacking), LATER);
+                .forEach(group -> lacks.put(group.name(), "still reads in " + step.source()));
+        return lacks;
     }
 
     private static GroupState group(String name, List<GroupState> groups) {
         return groups.stream()
                 .filter(group -> group.name().equals(name))
                 .findFirst()
-                .orElseGet(() -> new GroupState(name, 0, Set.of(), java.util.Map.of()));
+                .orElseGet(() -> new GroupState(name, 0, Set.of(), Map.of()));
     }
 
-    private static Set<String> lacking(ReadThere step, GroupState here, GroupState there) {
-        if (!there.isAtWork()) {
-            return Set.of(here.name() + " (no live member)");
+    /** The topics that each group was seen reading in the source. A group also keeps stale offsets of topics that it has left. */
+    record Subscriptions(Map<String, Set<String>> topicsByGroup) {
+
+        private static final String KEY = "kafka/subscriptions";
+
+        static Subscriptions find(RunNotes notes) {
+            return notes.find(KEY, Subscriptions.class).orElseGet(() -> new Subscriptions(Map.of()));
         }
-        Set<String> topics = here.topics().stream()
-                .map(topic -> step.prefix() + topic)
-                .filter(topic -> !there.topicsNow().contains(topic))
-                .collect(Collectors.toSet());
-        return topics.isEmpty() ? Set.of() : Set.of(here.name() + " (does not read " + Objection.names(topics) + ")");
+
+        static void add(List<GroupState> groups, RunNotes notes) {
+            Map<String, Set<String>> topics = new TreeMap<>(find(notes).topicsByGroup());
+            for (GroupState group : groups) {
+                Set<String> all = new TreeSet<>(group.topicsNow());
+                all.addAll(topics.getOrDefault(group.name(), Set.of()));
+                if (!all.isEmpty()) {
+                    topics.put(group.name(), all);
+                }
+            }
+            notes.keep(KEY, new Subscriptions(topics));
+        }
     }
 }

@@ -4,7 +4,9 @@ import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.Objection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -14,10 +16,10 @@ import java.util.TreeSet;
  * @param missing groups that do not, with what they lack
  * @param idle groups that have read, and are not at work now
  */
-record Readers(List<String> present, List<String> missing, List<String> idle) {
+record Readers(List<String> present, Map<String, String> missing, List<String> idle) {
 
     public static Readers compare(List<GroupState> source, List<GroupState> destination) {
-        Readers readers = new Readers(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Readers readers = new Readers(new ArrayList<>(), new TreeMap<>(), new ArrayList<>());
         source.stream().sorted(java.util.Comparator.comparing(GroupState::name)).forEach(group -> {
             GroupState there = destination.stream()
                     .filter(other -> other.name().equals(group.name()))
@@ -32,14 +34,14 @@ record Readers(List<String> present, List<String> missing, List<String> idle) {
         if (!group.isAtWork()) {
             idle.add(group.name());
         } else if (!there.isAtWork()) {
-            missing.add(group.name() + " (no live member there)");
+            missing.put(group.name(), "no live member there");
         } else {
             Set<String> lacking = new TreeSet<>(group.topicsNow());
             lacking.removeAll(there.topicsNow());
             if (lacking.isEmpty()) {
                 present.add(group.name() + ": " + group.members() + " members here, " + there.members() + " there");
             } else {
-                missing.add(group.name() + " (does not read " + Objection.names(lacking) + " there)");
+                missing.put(group.name(), "does not read " + Objection.names(lacking) + " there");
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.kafka.model.TopicShape;
+import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,34 @@ record TopicCopy(
     /** What belongs to a reassignment that runs, not to the topic. */
     private static final Set<String> OF_ITS_CLUSTER =
             Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
+
+    /** Returns the topics that a step wants in the destination. */
+    static List<TopicShape> listWanted(List<TopicShape> source, MakeTopics step) {
+        Map<String, String> forCopies = step.forCopies().orElse(Map.of());
+        List<TopicShape> wanted = new ArrayList<>();
+        for (TopicShape topic : source) {
+            Map<String, String> settings = withCurrentLimits(topic.settings());
+            if (step.prefix().isPresent()) {
+                wanted.add(new TopicShape(
+                        topic.name(), topic.partitions(), topic.replicationFactor(), new TreeMap<>(settings)));
+            }
+            settings.putAll(forCopies);
+            wanted.add(new TopicShape(
+                    step.prefix().orElse("") + topic.name(), topic.partitions(), topic.replicationFactor(), settings));
+        }
+        return wanted;
+    }
+
+    /** Kafka 3.6 split the limit on timestamps in two. It applies the old key while the new ones are unset, and 4.0 has removed it. */
+    private static Map<String, String> withCurrentLimits(Map<String, String> source) {
+        Map<String, String> settings = new TreeMap<>(source);
+        String limit = settings.remove("message.timestamp.difference.max.ms");
+        if (limit != null) {
+            MirrorSettings.NO_TIMESTAMP_LIMITS.forEach(
+                    (key, none) -> settings.merge(key, limit, (own, old) -> own.equals(none) ? old : own));
+        }
+        return settings;
+    }
 
     public static TopicCopy of(List<TopicShape> source, List<TopicShape> destination, int brokers) {
         Map<String, TopicShape> there =

@@ -6,13 +6,14 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kafka.client.KafkaConnections;
-import io.convoy.kafka.model.Objection;
+import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.ReadingView;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Sees that a MirrorMaker has written for every group where it goes on in the destination. */
@@ -20,6 +21,9 @@ import java.util.Optional;
 class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGroupsHandler.Unchanged> {
 
     private static final Duration SOON = Duration.ofSeconds(1);
+
+    /** After this time the operator is asked about groups whose offsets are still missing. */
+    private static final Duration USUAL_DELAY = Duration.ofMinutes(2);
 
     /** Since when the translated offsets are what they are. */
     record Unchanged(String offsets, Instant since) {}
@@ -57,16 +61,18 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
         ReadingView source = links.side(context.cluster(), step.source()).reading();
         ReadingView destination =
                 links.side(context.cluster(), step.destination()).reading();
-        Translation translation = Translation.of(source, destination, step.prefix());
+        ReadThereHandler.Subscriptions.add(source.groups(), context.notes());
+        List<GroupState> awaited = source.groups().stream()
+                .filter(group -> !GroupWaivers.isWaived(group.name(), context))
+                .toList();
+        Translation translation = Translation.of(new ReadingView(source.logs(), awaited), destination, step.prefix());
         Unchanged offsets = memory.known()
                 .filter(known -> known.offsets().equals(translation.digest()))
                 .orElseGet(() -> new Unchanged(translation.digest(), context.now()));
         memory.keep(offsets);
         Duration unchanged = Duration.between(offsets.since(), context.now());
         if (!translation.missing().isEmpty()) {
-            return Outcome.waiting(
-                    "Groups without offsets in " + step.destination() + ": " + Objection.names(translation.missing()),
-                    SOON);
+            return awaitMissing(step, translation.missing(), context);
         }
         return unchanged.compareTo(step.apart()) < 0
                 ? Outcome.waiting(
@@ -76,7 +82,18 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                 : new Outcome.Done(evidence(translation));
     }
 
+    /** MirrorMaker never translates an offset that lies before the first record it has copied, for example after compaction. */
+    private static Outcome awaitMissing(TranslateGroups step, Map<String, String> missing, StepContext context) {
+        String summary = "Groups without offsets in " + step.destination();
+        return context.now().isBefore(context.attemptStarted().plus(USUAL_DELAY))
+                ? Outcome.waiting(summary + ": " + GroupWaivers.describe(missing), SOON)
+                : GroupWaivers.raise(context, summary + ", which would start there by auto.offset.reset", missing, SOON)
+                        .orElseThrow();
+    }
+
     private static List<String> evidence(Translation translation) {
-        return translation.found().isEmpty() ? List.of("No group has offsets to translate") : translation.found();
+        return translation.found().isEmpty()
+                ? List.of("No group that is not waived has offsets to translate")
+                : translation.found();
     }
 }

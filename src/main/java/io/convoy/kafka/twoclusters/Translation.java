@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Where groups of a source go on in a copy of it. Pure.
@@ -18,11 +19,11 @@ import java.util.Set;
  * @param missing groups that lack one, with how many
  * @param digest changes whenever one of the translated offsets does
  */
-record Translation(List<String> found, List<String> missing, String digest) {
+record Translation(List<String> found, Map<String, String> missing, String digest) {
 
     static Translation of(ReadingView source, ReadingView destination, String prefix) {
         List<String> found = new ArrayList<>();
-        List<String> missing = new ArrayList<>();
+        Map<String, String> missing = new TreeMap<>();
         StringBuilder offsets = new StringBuilder();
         for (GroupState group : source.groups()) {
             GroupState there = destination
@@ -34,7 +35,7 @@ record Translation(List<String> found, List<String> missing, String digest) {
                     .count();
             offsets.append(there.name()).append(there.committed());
             if (lacking > 0) {
-                missing.add(group.name() + " (" + lacking + " of " + needed + " partitions)");
+                missing.put(group.name(), "no translated offset in " + lacking + " of " + needed + " partitions");
             } else if (needed > 0) {
                 found.add(group.name() + ": continues in " + Counted.of(needed, "partition") + ", with "
                         + again(source, destination, group, there, prefix) + " records that it has already read");

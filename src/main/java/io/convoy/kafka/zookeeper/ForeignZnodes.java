@@ -1,11 +1,16 @@
 package io.convoy.kafka.zookeeper;
 
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.plan.model.KafkaStep.CleanMetadata;
+import io.convoy.plan.model.PlannedServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** What a ZooKeeper ensemble holds that does not belong to one Kafka cluster. */
-final class ForeignZnodes {
+public final class ForeignZnodes {
 
     private static final String ZOOKEEPER = "zookeeper";
 
@@ -30,6 +35,26 @@ final class ForeignZnodes {
             "migration");
 
     private ForeignZnodes() {}
+
+    /** Tells for each path that the step would delete whether the other ensemble has that path too. */
+    public static Map<String, Boolean> findOriginals(CleanMetadata step) {
+        List<String> foreign;
+        try (MetadataTree own =
+                MetadataTree.of(step.servers().stream().map(PlannedServer::at).toList())) {
+            foreign = of(own, step.chroot());
+        }
+        Map<String, Boolean> originals = new TreeMap<>();
+        if (!foreign.isEmpty()) {
+            try (MetadataTree other =
+                    MetadataTree.of(step.others().stream().map(Endpoint::parse).toList())) {
+                other.sync();
+                foreign.stream()
+                        .filter(path -> !path.startsWith(SeparationProof.PROBE))
+                        .forEach(path -> originals.put(path, other.exists(path)));
+            }
+        }
+        return originals;
+    }
 
     /** The highest paths of which nothing belongs to the cluster, from the root down to its chroot. */
     static List<String> of(MetadataTree tree, String chroot) {

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** Finds out on the servers themselves whether two ensembles hear of each other; leaves nothing behind. */
 record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run) {
 
+    static final String PROBE = "/convoy-probe-";
+
     Separation look() {
         List<Endpoint> servers = own.stream().map(PlannedServer::at).toList();
         List<Endpoint> heard = Stream.concat(
@@ -35,7 +37,7 @@ record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run
 
     /** Which servers over there see a znode that is written here, after each has caught up with its leader. */
     private List<Endpoint> hear(String side, List<Endpoint> here, List<Endpoint> there) {
-        String probe = "/convoy-probe-" + side + "-" + run;
+        String probe = PROBE + side + "-" + run;
         try (MetadataTree tree = MetadataTree.of(here)) {
             tree.put(probe);
             return there.stream().filter(server -> sees(server, probe)).toList();

@@ -38,7 +38,13 @@ final class TwoClusterGlossary {
         say(
                 MakeTopics.class,
                 s -> "Every topic of " + code(s.source()) + " except internal ones exists in " + code(s.destination())
-                        + " too, with the same partitions and configuration.",
+                        + " too, with the same partitions and configuration"
+                        + s.forCopies()
+                                .map(settings -> ", except that MirrorMaker's copies"
+                                        + s.prefix()
+                                                .map(prefix -> ", named " + code(prefix + "…") + ",")
+                                                .orElse("") + " have " + code(settings.toString()) + ".")
+                                .orElse("."),
                 "",
                 "The settings of the brokers themselves.");
         say(
@@ -50,7 +56,7 @@ final class TwoClusterGlossary {
         say(
                 DropTopics.class,
                 s -> "No topic of " + code(s.source()) + " is in " + code(s.destination())
-                        + "; all records there had been read first.");
+                        + "; their records had been read, or an override had named them as lost.");
     }
 
     private static void clients() {
@@ -89,7 +95,7 @@ final class TwoClusterGlossary {
                                 ? ", up to the last record."
                                 : ", except for at most " + s.behind() + " records."),
                 "The source brokers send all their data once.",
-                "Duplicate records if MirrorMaker is killed. Transactions: their records arrive one by one.");
+                "Transactions: their records arrive one by one.");
         say(
                 TranslateGroups.class,
                 s -> "Every consumer group of " + code(s.source()) + " has offsets in " + code(s.destination())

@@ -25,8 +25,25 @@ public sealed interface TwoClusterStep extends Step {
         }
     }
 
-    /** Every topic of the source but internal ones is in the destination too, with as many partitions and configured alike. */
-    record MakeTopics(String source, String destination) implements TwoClusterStep {}
+    /**
+     * Every topic of the source but internal ones is in the destination too, with as many partitions and configured alike.
+     *
+     * @param forCopies settings that replace the source's while MirrorMaker copies to a topic
+     * @param prefix of the topics to which MirrorMaker copies; absent where they keep their names
+     */
+    record MakeTopics(
+            String source, String destination, Optional<Map<String, String>> forCopies, Optional<String> prefix)
+            implements TwoClusterStep {
+
+        public MakeTopics {
+            forCopies = forCopies.map(values -> Collections.unmodifiableMap(new TreeMap<>(values)));
+        }
+
+        /** Topics with all settings of the source. */
+        public MakeTopics(String source, String destination) {
+            this(source, destination, Optional.empty(), Optional.empty());
+        }
+    }
 
     /**
      * The ACLs, quotas and users of the source are in the destination too, or a person has confirmed that those which Convoy

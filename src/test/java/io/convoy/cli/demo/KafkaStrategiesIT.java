@@ -45,7 +45,7 @@ class KafkaStrategiesIT {
                 metadata: %s
                 datacenters: [{name: old, nodes: [{name: old-1, address: 127.33.1.1, rack: old-r1}]}]
                 access: {contactPoints: ["127.33.1.1:9092"]}
-                target: {%s, datacenters: [{name: new, replaces: old, nodes: [{name: new-1, address: 127.33.2.1, rack: new-r1}]}]}
+                target: {%s, clientsQuiet: 10s, datacenters: [{name: new, replaces: old, nodes: [{name: new-1, address: 127.33.2.1, rack: new-r1}]}]}
             """;
 
     private TestConvoy convoy;

@@ -1,19 +1,30 @@
 package io.convoy.kafka.guards;
 
+import static org.awaitility.Awaitility.await;
+
 import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.twoclusters.LabSteps;
+import io.convoy.lab.nodes.TestLab;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -46,5 +57,30 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
                 .flatMap(outcome -> StepObjections.listIn(outcome).stream())
                 .map(StepObjection::name)
                 .toList();
+    }
+
+    /** Polls until the guard lets the step act. */
+    public void awaitConsent(String word, Direction direction) {
+        await().atMost(Duration.ofMinutes(3))
+                .ignoreException(UnreachableKafkaException.class)
+                .until(() -> check(word, direction), Optional::isEmpty);
+    }
+
+    /** Names a loss as an override does. */
+    public void acceptLoss(String type, String name) {
+        Waiver.keep(notes, new Waiver(StepObjection.loss(type, name, ""), "test", "test", Instant.now()));
+    }
+
+    /** Deletes the step's nodes in the lab, and asks the guard before each poll of the provisioner. */
+    public void retire(String word) {
+        RetireNodes step = new LabSteps(plan, cluster).apply(word, RetireNodes.class);
+        Provisioner provisioner = TestLab.provisioner();
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> check(word, Direction.FORWARD).isEmpty()
+                        && step.nodes().stream()
+                                .map(node -> provisioner.retire(NodeOrder.of(cluster, step, node)))
+                                .toList()
+                                .stream()
+                                .allMatch(ProvisionState.Absent.class::isInstance));
     }
 }

@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * today. After a change of the planner write it anew: {@code ./mvnw test -Dquick -Dtest=ZooKeeperPlanTest
  * -Dconvoy.samples.write=true}.
  */
-class ZooKeeperPlanTest {
+public class ZooKeeperPlanTest {
 
     private static final Path FOLDER = Path.of("changeplans", "demo");
     private static final String ONE_VOTER = "server.1=127.31.9.1:2888:3888:participant;127.31.9.1:2181\nversion=0";
@@ -279,7 +279,7 @@ class ZooKeeperPlanTest {
     }
 
     /** The same in an ensemble that nobody shares. */
-    private static SharedClusterMigration alone(Promotion promotion) {
+    public static SharedClusterMigration alone(Promotion promotion) {
         SharedClusterMigration move = move(Condition.LEADER);
         MetadataServers servers = move.zookeeper().orElseThrow();
         KafkaMetadata source = servers.source();
@@ -301,7 +301,7 @@ class ZooKeeperPlanTest {
         return SharedClusterPlan.of("demo", move(Condition.LEADER));
     }
 
-    private static SharedClusterMigration move(Condition condition) {
+    public static SharedClusterMigration move(Condition condition) {
         KafkaCluster clicks = clicks();
         Endpoint server = clicks.metadata().orElseThrow().servers().get(0);
         EnsembleView seen = new EnsembleView(

@@ -3,6 +3,7 @@ package io.convoy.kafka.twoclusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
 import io.convoy.kafka.brokers.FoundClusterHandler;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaRig;
@@ -108,6 +109,8 @@ class DrainOutMigrationIT {
     @Test
     @Order(3)
     void emptyTopicsAreTakenBackAndMadeAnew() {
+        assertThat(scenarios().drainGuard().check("make-topics", RunState.Direction.BACK))
+                .isEmpty();
         rig.complete(new DropTopicsHandler(rig.links()), steps.undo("make-topics", DropTopics.class));
         assertThat(destination().topics()).isEmpty();
 
@@ -120,9 +123,10 @@ class DrainOutMigrationIT {
         new PairOffsetScenarios(rig, steps).measure("measure-before");
         ReadBothHandler handler = new ReadBothHandler(rig.links());
         ReadBoth step = steps.apply("read-both", ReadBoth.class);
-        assertThat(rig.until(handler, step, Outcome.Blocked.class::isInstance))
-                .isInstanceOfSatisfying(Outcome.Blocked.class, outcome -> assertThat(outcome.reason())
-                        .contains("witness (no live member there)"));
+        assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
+                        .toString())
+                .contains("witness (no live member there)");
+        scenarios().assertWaivable(handler, step, PairWitness.GROUP);
 
         witness.readToo(DESTINATION.bootstrapServers());
 
@@ -154,13 +158,10 @@ class DrainOutMigrationIT {
                     .get();
         }
 
-        assertThat(rig.until(
-                        new DropTopicsHandler(rig.links()),
-                        steps.undo("make-topics", DropTopics.class),
-                        outcome -> !(outcome instanceof Outcome.Waiting)))
-                .isInstanceOfSatisfying(Outcome.Failed.class, outcome -> assertThat(outcome.reason())
-                        .contains("table-0"));
-        assertThat(destination().topics()).hasSize(3);
+        for (String undone : List.of("make-topics", "provision-dc_to")) {
+            assertThat(scenarios().drainGuard().listObjections(undone, RunState.Direction.BACK))
+                    .contains("topic:table");
+        }
     }
 
     @Test
@@ -169,15 +170,9 @@ class DrainOutMigrationIT {
         commit("slow", 2);
         DrainTopicsHandler handler = new DrainTopicsHandler(rig.links());
         DrainTopics step = new DrainTopics(FROM, APART);
-        rig.until(
-                handler,
-                step,
-                outcome -> outcome instanceof Outcome.Waiting waiting
-                        && waiting.progress().parts().stream()
-                                .anyMatch(part -> part.name().equals("slow")
-                                        && part.detail()
-                                                .startsWith("lags by 4 in 1 partition and has no active member")));
-
+        rig.until(handler, step, outcome -> outcome.toString()
+                .contains("slow (lags by 4 in 1 partition and has no active member"));
+        scenarios().assertWaivable(handler, new DrainTopics(FROM, Duration.ZERO), "slow");
         // As an application does that commits each record it handled: the
         // transaction's mark behind it is never committed.
         commit("slow", 5);
@@ -187,17 +182,19 @@ class DrainOutMigrationIT {
 
     @Test
     @Order(8)
-    void theSourceIsRetiredWhenItsReadersHaveLeft() {
+    void theSourceIsRetiredWhenItsReadersHaveLeftAndLateRecordsAreReadOrNamedAsLost() throws Exception {
         new PairOffsetScenarios(rig, steps).assertEachClusterIsComparedWithItself();
         LeaveGroupsHandler handler = new LeaveGroupsHandler(rig.links());
         LeaveGroups step = steps.apply("leave-dc_from", LeaveGroups.class);
-        assertThat(rig.until(handler, step, Outcome.Blocked.class::isInstance).toString())
-                .contains("witness (1 members)");
+        assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
+                        .toString())
+                .contains("witness (1 member)");
+        scenarios().assertWaivable(handler, step, PairWitness.GROUP);
         witness.leaveFirst();
         rig.until(handler, step, Outcome.Done.class::isInstance);
         LEFT.add(witness.holding(SOURCE.bootstrapServers()));
 
-        steps.retire("retire-dc_from");
+        scenarios().retireDrainedSourceAfterLateWrites();
     }
 
     @Test
@@ -212,6 +209,10 @@ class DrainOutMigrationIT {
         assertThat(report.acknowledged()).isGreaterThan(500);
         assertThat(LEFT.get(0).records()).isPositive().isLessThan(report.acknowledged());
         assertThat(report).isEqualTo(new PairWitness.Report(report.acknowledged(), 0, 0, 0, 0, 0, 0));
+    }
+
+    private static DeletionScenarios scenarios() {
+        return new DeletionScenarios(rig, plan);
     }
 
     private static ClusterEndpointAdmin source() {

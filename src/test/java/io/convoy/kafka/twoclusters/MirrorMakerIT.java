@@ -75,6 +75,10 @@ class MirrorMakerIT {
     private static final int HANDLED = 15;
     private static final String LARGE = "scans.replica";
 
+    private static final Map<String, Map<String, String>> TIMESTAMP_SETTINGS = Map.of(
+            "stamped", Map.of("message.timestamp.type", "LogAppendTime"),
+            "fresh", Map.of("message.timestamp.before.max.ms", "1000"));
+
     private static KafkaRig rig;
     private static LabSteps steps;
     private static ChangePlan plan;
@@ -93,11 +97,16 @@ class MirrorMakerIT {
         TestPair.createTopic(LARGE, 1, Map.of("max.message.bytes", "8000000"));
         sendLarge();
         commit("connect-sink", LARGE, 1);
+        for (String topic : TIMESTAMP_SETTINGS.keySet()) {
+            TestPair.createTopic(topic, 1, Map.of());
+            DeletionScenarios.send(topic);
+        }
         witness = PairWitness.start(SOURCE.bootstrapServers(), 100);
         rig = new KafkaRig(SOURCE, DESTINATION, MirrorMakerPlan.STRATEGY)
                 .reachedBy(TestPair.LISTENERS.scram(SecuredListeners.LOGIN), Optional.of(everybody()))
                 .withMirrorWorkers(2)
                 .withTargetSettings(TestPair.targetSettings(TestPair.AUTHORIZER));
+        side(FROM).configure(TIMESTAMP_SETTINGS);
         TwoClusterMigration move = TwoClusterMigration.of(MovingNodes.of(rig.cluster()), side(FROM));
         plan = MirrorMakerPlan.of("lab", move);
         steps = new LabSteps(plan, rig.cluster());
@@ -125,6 +134,12 @@ class MirrorMakerIT {
 
         MirrorTopics step = steps.apply("mirror-topics", MirrorTopics.class);
         rig.complete(mirror(), step);
+
+        for (String topic : TIMESTAMP_SETTINGS.keySet()) {
+            assertThat(DeletionScenarios.readTimestamps(DESTINATION, topic, 1))
+                    .as("timestamps of " + topic)
+                    .isEqualTo(DeletionScenarios.readTimestamps(SOURCE, topic, 1));
+        }
     }
 
     @Test
@@ -190,7 +205,7 @@ class MirrorMakerIT {
     @Order(5)
     void aGroupThatHasStoppedFindsItsPlaceAndReadsNothingTwiceThatItCouldKnow() {
         LeaveGroups stopped = steps.apply("stopped-dc_from", LeaveGroups.class);
-        rig.until(new LeaveGroupsHandler(rig.links()), stopped, Outcome.Blocked.class::isInstance);
+        rig.until(new LeaveGroupsHandler(rig.links()), stopped, Outcome.NeedsOperator.class::isInstance);
         witness.leaveFirst();
         rig.until(new LeaveGroupsHandler(rig.links()), stopped, Outcome.Done.class::isInstance);
 
@@ -215,33 +230,45 @@ class MirrorMakerIT {
         ReadThere step = steps.apply("read-there", ReadThere.class);
         assertThat(step.groups()).containsExactly(PairWitness.GROUP);
         ReadThereHandler handler = new ReadThereHandler(rig.links());
-        assertThat(rig.until(handler, step, Outcome.Blocked.class::isInstance).toString())
+        assertThat(rig.until(handler, step, Outcome.NeedsOperator.class::isInstance)
+                        .toString())
                 .contains("witness (no live member)");
 
         witness.readToo(DESTINATION.bootstrapServers());
 
         rig.until(handler, step, Outcome.Done.class::isInstance);
+        scenarios().waiveGroupThatNeverReturns(step);
+        assertThat(scenarios().listLossesOfMirrorRollback())
+                .as("the destination holds only copies")
+                .isEmpty();
     }
 
     @Test
     @Order(7)
     void producersGoOverAndTheLastRecordIsCopied() {
+        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("set-timestamp-type", MakeTopics.class));
+        assertThat(settingsThere("stamped")).containsEntry("message.timestamp.type", "LogAppendTime");
+        assertThat(settingsThere("fresh")).containsAllEntriesOf(MirrorSettings.NO_TIMESTAMP_LIMITS);
         witness.sendTo(DESTINATION.bootstrapServers());
         rig.complete(new AwaitQuietHandler(rig.links()), new AwaitQuiet(FROM, Duration.ofSeconds(3)));
 
         assertThat(rig.complete(mirror(), steps.apply("mirror-last-records", MirrorTopics.class)))
-                .containsExactly("MirrorMaker has copied all 5 partitions of dc_from to their ends");
+                .containsExactly("MirrorMaker has copied all 7 partitions of dc_from to their ends");
 
         rig.complete(new AwaitWritesHandler(rig.links()), steps.apply("arriving-dc_to", AwaitWrites.class));
+        rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("set-timestamp-limits", MakeTopics.class));
+
+        assertThat(settingsThere("fresh")).containsEntry("message.timestamp.before.max.ms", "1000");
+        assertThat(scenarios().listLossesOfMirrorRollback()).containsExactly("topic:" + PairWitness.TOPIC);
     }
 
     @Test
     @Order(8)
-    void theMirrorAndTheSourceGo() {
+    void theSourceGoesWhenLateRecordsAreCopiedAndThenTheMirror() throws Exception {
         rig.complete(new LeaveGroupsHandler(rig.links()), steps.apply("leave-dc_from", LeaveGroups.class));
 
+        scenarios().retireMirroredSourceAfterLateWrites(keeper());
         steps.retire("stop-mirror");
-        steps.retire("retire-dc_from");
     }
 
     @Test
@@ -281,6 +308,18 @@ class MirrorMakerIT {
                         .toList(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    private static DeletionScenarios scenarios() {
+        return new DeletionScenarios(rig, plan);
+    }
+
+    private static Map<String, String> settingsThere(String topic) {
+        return side(TO).topics().stream()
+                .filter(shape -> shape.name().equals(topic))
+                .findFirst()
+                .orElseThrow()
+                .settings();
     }
 
     private static MirrorTopicsHandler mirror() {

@@ -90,10 +90,10 @@ public class TwoClustersTest {
         GroupState idle = new GroupState("idle", 0, Set.of(), Map.of(FIRST, 1L));
 
         assertThat(Readers.compare(List.of(here, idle), List.of()))
-                .isEqualTo(new Readers(List.of(), List.of("app (no live member there)"), List.of("idle")));
+                .isEqualTo(new Readers(List.of(), Map.of("app", "no live member there"), List.of("idle")));
         assertThat(Readers.compare(List.of(here), List.of(new GroupState("app", 1, Set.of(FIRST), Map.of())))
                         .missing())
-                .containsExactly("app (does not read other there)");
+                .containsExactly(Map.entry("app", "does not read other there"));
         assertThat(Readers.compare(List.of(here), List.of(here)).missing()).isEmpty();
     }
 
@@ -105,7 +105,7 @@ public class TwoClustersTest {
         OtherGroup gone = new OtherGroup("totals", OtherGroup.Kind.STREAMS, false);
 
         assertThat(LeaveGroupsHandler.atWork(List.of(idle, reading), List.of(sharing, gone)))
-                .containsExactly("app (2 members)", "mails");
+                .containsOnlyKeys("app", "mails");
         assertThat(LeaveGroupsHandler.atWork(List.of(idle), List.of(gone))).isEmpty();
     }
 

@@ -2,11 +2,14 @@ package io.convoy.kafka.zookeeper;
 
 import static io.convoy.kafka.client.KafkaRig.says;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
@@ -17,6 +20,8 @@ import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.clients.BrokerBeans;
 import io.convoy.kafka.clients.NameClientsHandler;
 import io.convoy.kafka.cutover.LeaveClientsHandler;
+import io.convoy.kafka.guards.ForeignZnodesGuard;
+import io.convoy.kafka.guards.GuardProbe;
 import io.convoy.kafka.model.Objection;
 import io.convoy.kafka.model.ServerState;
 import io.convoy.kafka.partitions.MovePartitionsHandler;
@@ -47,6 +52,7 @@ import io.convoy.plan.model.KafkaStep.NameClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -307,6 +313,14 @@ class ZooKeeperMoveIT {
     @Order(9)
     void whatBelongsToTheNeighbourIsDeletedOnTheCopyOnly() {
         witness.phase("clean");
+        GuardProbe guard = new GuardProbe(steps.plan(), rig.cluster(), JsonNotes.empty(), new ForeignZnodesGuard());
+        try (MetadataTree tree = MetadataTree.of(NEW_SERVERS)) {
+            tree.put("/only-here");
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(guard.listObjections("clean-zookeeper", RunState.Direction.FORWARD))
+                            .containsExactly("znode:/only-here"));
+        }
+        guard.awaitConsent("clean-zookeeper", RunState.Direction.FORWARD);
 
         List<String> evidence =
                 rig.complete(new CleanMetadataHandler(), steps.apply("clean-zookeeper", CleanMetadata.class));

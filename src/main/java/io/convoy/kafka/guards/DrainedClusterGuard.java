@@ -1,0 +1,115 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.DestinationInUse;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.GroupState;
+import io.convoy.kafka.model.LogSpan;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.twoclusters.Drain;
+import io.convoy.kafka.twoclusters.EndOffsets;
+import io.convoy.kafka.twoclusters.GroupWaivers;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.TwoClusterStep.DropTopics;
+import io.convoy.provision.Provisioners;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Lets a drain-out delete a cluster or its topics only when every record has been read and nothing has been written for the quiet
+ * time. It protects the source at retirement, and the destination in a rollback.
+ */
+@Singleton
+public final class DrainedClusterGuard implements DeletionGuard {
+
+    private final ClusterContents.Source clusters;
+    private final Teardown teardown;
+
+    @Inject
+    public DrainedClusterGuard(KafkaConnections connections, Provisioners provisioners) {
+        this(LiveContents.of(connections), provisioners);
+    }
+
+    DrainedClusterGuard(ClusterContents.Source clusters, Provisioners provisioners) {
+        this.clusters = clusters;
+        this.teardown = new Teardown(provisioners);
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return TwoClusterRun.of(position.plan())
+                .filter(run -> !run.isMirrored())
+                .flatMap(run -> findDatacenter(step, run))
+                .map(datacenter -> TopicLosses.ofWholeCluster(datacenter, "Every record there that has not been read"));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        String datacenter = findDatacenter(step, run).orElseThrow();
+        boolean mayHoldData = datacenter.equals(run.source()) || DestinationInUse.isNoted(context.notes());
+        return step instanceof RetireNodes retire
+                ? teardown.check(retire, mayHoldData, context, () -> prove(datacenter, run, context))
+                : prove(datacenter, run, context);
+    }
+
+    private static Optional<String> findDatacenter(Step step, TwoClusterRun run) {
+        return step instanceof DropTopics drop
+                ? Optional.of(drop.destination())
+                : Stream.of(run.source(), run.destination())
+                        .filter(datacenter -> TwoClusterRun.deletesBrokers(step, datacenter))
+                        .findFirst();
+    }
+
+    private Optional<Outcome> prove(String datacenter, TwoClusterRun run, StepContext context) {
+        ClusterContents contents = clusters.open(context.cluster(), datacenter);
+        TopicLosses losses = new TopicLosses(datacenter, context);
+        Optional<Outcome> hidden = losses.checkLogDirectories(contents);
+        DestinationInUse.keep(context.notes());
+        if (hidden.isPresent()) {
+            return hidden;
+        }
+        // The logs are read last, so that as little time as possible passes before the deletion.
+        List<GroupState> groups = contents.readGroups();
+        Map<PartitionId, LogSpan> logs = new HashMap<>(contents.readLogs());
+        logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));
+        Drain drain = Drain.of(contents, new ReadingView(logs, groups));
+        EndOffsets ends = EndOffsets.observe(datacenter, logs, drain.listDrainedTopics(), context);
+        drain.listUnreadTopics().stream()
+                .filter(topic -> !ends.wasDrained(topic))
+                .forEach(topic -> losses.add(topic, "It holds records that no consumer group has committed as read"));
+        losses.addRecentWrites(ends, run.quiet());
+        context.notes()
+                .measure(
+                        "kafka/last-proof/" + datacenter,
+                        ends.toMeasurement(
+                                "End offsets of " + datacenter + " at the last check before its deletion",
+                                "The end offsets were compared with those of every earlier check, and with the committed offsets of all consumer groups.",
+                                List.of(
+                                        TopicLosses.describeBlindSpot(run.quiet()),
+                                        "A committed offset does not show that the application has processed the record.",
+                                        "Topics that an override named as lost are left out."),
+                                context.now()));
+        List<StepObjection> lags = new TreeMap<>(drain.describeLags())
+                .entrySet().stream()
+                        .map(lag -> GroupWaivers.objectTo(lag.getKey(), lag.getValue()))
+                        .toList();
+        boolean needsQuiet = datacenter.equals(run.source()) || !ends.isUnused();
+        return losses.raise(
+                        "Move its producers away and let the consumers read it to the end; the step then continues by itself.",
+                        lags)
+                .or(() -> needsQuiet ? losses.awaitQuiet(ends.firstRead(), run.quiet()) : Optional.empty());
+    }
+}

@@ -1,0 +1,140 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.DestinationInUse;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.LogSpan;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.twoclusters.EndOffsets;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.Step;
+import io.convoy.provision.Provisioners;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Lets a rollback delete MirrorMaker's destination only if the source is readable and the destination holds nothing but copies.
+ *
+ * <p>Applications that both consume and produce write there as soon as they move, and nothing copies their records back. Such records
+ * show in three ways: in a partition to which MirrorMaker never copied, by their producer's id, or by arriving after MirrorMaker stopped.
+ */
+@Singleton
+public final class MirrorRollbackGuard implements DeletionGuard {
+
+    private static final String BASELINE = "kafka/ends-after-mirror";
+
+    private final ClusterContents.Source clusters;
+    private final Teardown teardown;
+
+    /** The destination's end offsets, by partition, at the first check after MirrorMaker stopped. */
+    record Baseline(Map<String, Long> ends, Instant at) {}
+
+    @Inject
+    public MirrorRollbackGuard(KafkaConnections connections, Provisioners provisioners) {
+        this(LiveContents.of(connections), provisioners);
+    }
+
+    MirrorRollbackGuard(ClusterContents.Source clusters, Provisioners provisioners) {
+        this.clusters = clusters;
+        this.teardown = new Teardown(provisioners);
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return TwoClusterRun.of(position.plan())
+                .filter(run -> run.isMirrored() && TwoClusterRun.deletesBrokers(step, run.destination()))
+                .map(run -> TopicLosses.ofWholeCluster(
+                        run.destination(), "Every record there that " + run.source() + " does not have"));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        return teardown.check(
+                (RetireNodes) step, DestinationInUse.isNoted(context.notes()), context, () -> prove(run, context));
+    }
+
+    private Optional<Outcome> prove(TwoClusterRun run, StepContext context) {
+        ClusterContents destination = clusters.open(context.cluster(), run.destination());
+        TopicLosses losses = new TopicLosses(run.destination(), context);
+        Optional<Outcome> hidden = losses.checkLogDirectories(destination);
+        DestinationInUse.keep(context.notes());
+        if (hidden.isPresent()) {
+            return hidden;
+        }
+        Map<PartitionId, LogSpan> logs = new TreeMap<>(destination.readLogs());
+        logs.entrySet()
+                .removeIf(log -> log.getValue().isEmpty()
+                        || losses.isAccepted(log.getKey().topic()));
+        Baseline baseline = findBaseline(logs, context);
+        if (!logs.isEmpty()) {
+            addOwnRecords(run, destination, logs, baseline, losses);
+            // This fails unless every partition of the source has a leader. Until then the copies may be all that is
+            // left.
+            clusters.open(context.cluster(), run.source()).readLogs();
+        }
+        context.notes()
+                .measure(
+                        "kafka/last-proof/" + run.destination(),
+                        EndOffsets.observe(run.destination(), logs, Set.of(), context)
+                                .toMeasurement(
+                                        "End offsets of " + run.destination()
+                                                + " at the last check before its deletion",
+                                        "Each partition with records was checked for producers other than MirrorMaker, and for records that arrived after MirrorMaker stopped.",
+                                        List.of(
+                                                "Records that were written to a mirrored partition while MirrorMaker ran are not seen if their producer is not idempotent, or if the brokers have expired its id.",
+                                                "Empty topics, and topics that an override named as lost, are left out."),
+                                        context.now()));
+        return losses.raise(
+                        "Move its producers back to " + run.source()
+                                + " and copy their records there. Then delete these topics in " + run.destination()
+                                + ".",
+                        List.of())
+                .or(() -> logs.isEmpty() ? Optional.empty() : losses.awaitQuiet(baseline.at(), run.quiet()));
+    }
+
+    private static Baseline findBaseline(Map<PartitionId, LogSpan> logs, StepContext context) {
+        return context.notes().find(BASELINE, Baseline.class).orElseGet(() -> {
+            Map<String, Long> ends = new TreeMap<>();
+            logs.forEach((partition, log) -> ends.put(partition.toString(), log.end()));
+            Baseline first = new Baseline(ends, context.now());
+            context.notes().keep(BASELINE, first);
+            return first;
+        });
+    }
+
+    private static void addOwnRecords(
+            TwoClusterRun run,
+            ClusterContents destination,
+            Map<PartitionId, LogSpan> logs,
+            Baseline baseline,
+            TopicLosses losses) {
+        destination
+                .listTopicsWithOtherProducers(logs.keySet(), run.source())
+                .forEach(topic -> losses.add(topic, "A producer other than MirrorMaker has written to it"));
+        Function<PartitionId, Optional<Long>> copied = destination.readCopiedOffsets(run.source());
+        String prefix = run.mirrorPrefix().orElseThrow();
+        logs.forEach((partition, log) -> {
+            boolean isCopy = partition.topic().startsWith(prefix)
+                    && partition.topic().length() > prefix.length()
+                    && copied.apply(new PartitionId(
+                                    partition.topic().substring(prefix.length()), partition.partition()))
+                            .isPresent();
+            long from = Math.max(log.start(), isCopy ? baseline.ends().getOrDefault(partition.toString(), 0L) : 0);
+            if (from < log.end() && !destination.isReadTo(partition, from, log.end())) {
+                losses.add(partition.topic(), "It holds records that are not copies of " + run.source());
+            }
+        });
+    }
+}

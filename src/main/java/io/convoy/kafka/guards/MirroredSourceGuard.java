@@ -1,0 +1,132 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.kafka.model.LogSpan;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.ReadingView;
+import io.convoy.kafka.twoclusters.EndOffsets;
+import io.convoy.kafka.twoclusters.MirrorBacklog;
+import io.convoy.kafka.twoclusters.MirrorKeeper;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.Step;
+import io.convoy.provision.Provisioners;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Lets a mirrored source be deleted only when its last record is in the destination and nothing has been written for the quiet time.
+ * Plans of earlier releases stop MirrorMaker first; there the same proof also precedes that step.
+ */
+@Singleton
+public final class MirroredSourceGuard implements DeletionGuard {
+
+    private final ClusterContents.Source clusters;
+    private final Teardown teardown;
+    private final BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning;
+
+    @Inject
+    public MirroredSourceGuard(KafkaConnections connections, Provisioners provisioners, MirrorKeeper keeper) {
+        this(LiveContents.of(connections), provisioners, keeper::keepRunning);
+    }
+
+    MirroredSourceGuard(
+            ClusterContents.Source clusters,
+            Provisioners provisioners,
+            BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning) {
+        this.clusters = clusters;
+        this.teardown = new Teardown(provisioners);
+        this.keepMirrorRunning = keepMirrorRunning;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        return TwoClusterRun.of(position.plan())
+                .filter(run -> run.isMirrored() && position.direction() == Direction.FORWARD)
+                .map(TwoClusterRun::source)
+                .filter(source -> TwoClusterRun.deletesBrokers(step, source)
+                        || (TwoClusterRun.stopsMirror(step)
+                                && position.done().stream()
+                                        .noneMatch(done -> TwoClusterRun.deletesBrokers(done, source))))
+                .map(source ->
+                        TopicLosses.ofWholeCluster(source, "Every record there that MirrorMaker has not copied"));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
+        boolean hasMirror = position.done().stream().noneMatch(TwoClusterRun::stopsMirror);
+        return TwoClusterRun.stopsMirror(step)
+                ? prove(run, hasMirror, context)
+                : teardown.check((RetireNodes) step, true, context, () -> prove(run, hasMirror, context));
+    }
+
+    private Optional<Outcome> prove(TwoClusterRun run, boolean hasMirror, StepContext context) {
+        ClusterContents source = clusters.open(context.cluster(), run.source());
+        TopicLosses losses = new TopicLosses(run.source(), context);
+        Optional<Outcome> hidden = losses.checkLogDirectories(source);
+        if (hidden.isPresent()) {
+            return hidden;
+        }
+        ClusterContents destination = clusters.open(context.cluster(), run.destination());
+        Function<PartitionId, Optional<Long>> copied = destination.readCopiedOffsets(run.source());
+        ReadingView copies = new ReadingView(destination.readLogs(), List.of());
+        // The source is read last, so that as little time as possible passes before the deletion.
+        Map<PartitionId, LogSpan> logs = new HashMap<>(source.readLogs());
+        logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));
+
+        Map<PartitionId, Long> backlog = MirrorBacklog.find(logs, copied, source, 0);
+        backlog.keySet()
+                .forEach(
+                        partition -> losses.add(partition.topic(), "It holds records that MirrorMaker has not copied"));
+        logs.forEach((partition, log) -> copied.apply(partition)
+                .filter(offset -> !log.isEmpty())
+                .ifPresent(offset -> {
+                    LogSpan copy = copies.log(new PartitionId(
+                            run.mirrorPrefix().orElseThrow() + partition.topic(), partition.partition()));
+                    if (offset > log.end() || copy.end() == 0) {
+                        losses.add(
+                                partition.topic(),
+                                "MirrorMaker's offsets do not fit the logs: the topic was deleted or recreated in one of the clusters");
+                    }
+                }));
+        EndOffsets ends = EndOffsets.observe(run.source(), logs, Set.of(), context);
+        losses.addRecentWrites(ends, run.quiet());
+        context.notes()
+                .measure(
+                        "kafka/last-proof/" + run.source(),
+                        ends.toMeasurement(
+                                "End offsets of " + run.source() + " at the last check before its deletion",
+                                "The end offsets were compared with those of every earlier check, and with the offsets that MirrorMaker has recorded. Each copied partition has a log in "
+                                        + run.destination() + ".",
+                                List.of(
+                                        TopicLosses.describeBlindSpot(run.quiet()),
+                                        "The contents of the records were not compared.",
+                                        "Topics that an override named as lost are left out."),
+                                context.now()));
+        String remedy = "Move its producers to " + run.destination()
+                + "; the step continues by itself when all records are copied.";
+        return losses.raise(backlog.isEmpty() ? remedy : remedy + " " + resumeCopying(hasMirror, context), List.of())
+                .or(() -> losses.awaitQuiet(ends.firstRead(), run.quiet()));
+    }
+
+    private String resumeCopying(boolean hasMirror, StepContext context) {
+        return hasMirror
+                ? keepMirrorRunning.apply(context.cluster(), context.now()).orElse("MirrorMaker is running.")
+                : "MirrorMaker has been stopped: start it again with the same settings, and stop it after this step.";
+    }
+}

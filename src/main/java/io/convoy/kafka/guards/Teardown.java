@@ -1,0 +1,96 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
+import io.convoy.provision.Provisioners;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Repeats a proof while all brokers of a cluster are deleted, which itself makes the cluster unreadable.
+ *
+ * <ol>
+ *   <li>The first successful proof is stored with the nodes that run, one poll before the step may act.
+ *   <li>Every later poll repeats it, also while an operator stops the nodes by hand. An objection withdraws the stored proof.
+ *   <li>A failed read is tolerated only if a proof is stored and a node that ran then has stopped since.
+ * </ol>
+ */
+record Teardown(Provisioners provisioners) {
+
+    private static final Duration AT_ONCE = Duration.ofMillis(100);
+
+    /** Covers the takeover after a crash. A run that was paused for longer has not begun to stop nodes. */
+    private static final Duration UNUSED_PROOF_LIFETIME = Duration.ofMinutes(10);
+
+    /**
+     * The latest successful proof.
+     *
+     * @param wasUsed whether the step has been allowed to act on it
+     */
+    record Proof(List<String> runningNodes, Instant at, boolean wasUsed) {}
+
+    /** @param mayHoldData false for brokers that were never seen to form a cluster; they go even if they cannot be read */
+    Optional<Outcome> check(
+            RetireNodes step, boolean mayHoldData, StepContext context, Supplier<Optional<Outcome>> proof) {
+        Map<String, ProvisionState> states = new TreeMap<>();
+        Provisioner provisioner = provisioners.of(context.cluster());
+        step.nodes()
+                .forEach(
+                        node -> states.put(node.name(), provisioner.look(NodeOrder.of(context.cluster(), step, node))));
+        if (states.values().stream().allMatch(ProvisionState.Absent.class::isInstance)) {
+            return Optional.empty();
+        }
+        List<String> running = states.entrySet().stream()
+                .filter(node -> !isDown(node.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        String key = "kafka/teardown/" + step.datacenter();
+        Optional<Proof> stored = context.notes().find(key, Proof.class);
+        Optional<Proof> begun = stored.filter(known -> !running.containsAll(known.runningNodes()))
+                .filter(known ->
+                        known.wasUsed() || context.now().isBefore(known.at().plus(UNUSED_PROOF_LIFETIME)));
+        begun.ifPresent(known -> context.notes().keep(key, new Proof(known.runningNodes(), known.at(), true)));
+        boolean toleratesFailure = begun.isPresent() || !mayHoldData;
+        if (toleratesFailure && running.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Outcome> obstacle;
+        try {
+            obstacle = proof.get();
+        } catch (UnreachableKafkaException e) {
+            if (toleratesFailure) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        if (obstacle.isPresent()) {
+            context.notes().forget(key);
+            return obstacle;
+        }
+        context.notes()
+                .keep(
+                        key,
+                        new Proof(begun.map(Proof::runningNodes).orElse(running), context.now(), stored.isPresent()));
+        return stored.isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        Outcome.waiting("The proof for " + step.datacenter() + " holds and is being stored", AT_ONCE));
+    }
+
+    /** A provisioner that fails says nothing about the node. */
+    private static boolean isDown(ProvisionState state) {
+        return state instanceof ProvisionState.Absent
+                || state instanceof ProvisionState.Stopped
+                || state instanceof ProvisionState.Underway;
+    }
+}

@@ -1,0 +1,53 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.kafka.config.BrokerTemplate;
+import io.convoy.kafka.twoclusters.MirrorSettings;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
+import io.convoy.plan.model.TwoClusterStep.MakeTopics;
+import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What the guards take from the plan of a move between two clusters.
+ *
+ * @param mirrorPrefix the prefix of MirrorMaker's copies, which may be the empty string; absent in a drain-out
+ */
+record TwoClusterRun(String source, String destination, Duration quiet, Optional<String> mirrorPrefix) {
+
+    /** Returns empty for the plan of any other strategy. */
+    static Optional<TwoClusterRun> of(ChangePlan plan) {
+        return findFirst(plan, MakeTopics.class).flatMap(topics -> findFirst(plan, AwaitQuiet.class)
+                .map(quiet -> new TwoClusterRun(
+                        topics.source(),
+                        topics.destination(),
+                        quiet.apart(),
+                        findFirst(plan, TranslateGroups.class).map(TranslateGroups::prefix))));
+    }
+
+    boolean isMirrored() {
+        return mirrorPrefix.isPresent();
+    }
+
+    static boolean deletesBrokers(Step step, String datacenter) {
+        return step instanceof RetireNodes retire
+                && retire.software().equals(BrokerTemplate.SOFTWARE)
+                && retire.datacenter().equals(datacenter);
+    }
+
+    static boolean stopsMirror(Step step) {
+        return step instanceof RetireNodes retire && retire.software().equals(MirrorSettings.SOFTWARE);
+    }
+
+    private static <S extends Step> Optional<S> findFirst(ChangePlan plan, Class<S> kind) {
+        return plan.steps().stream()
+                .map(PlannedStep::apply)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .findFirst();
+    }
+}

@@ -1,0 +1,98 @@
+package io.convoy.kafka.twoclusters;
+
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kafka.model.LogSpan;
+import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.ReadingView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Since when each topic of one cluster has not grown. The run keeps this note across its steps, so that every later proof is compared
+ * with the offsets of the first. End offsets only grow, so the time between two polls is covered however long it is.
+ *
+ * @param firstRead when the run first read this cluster's end offsets
+ */
+public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
+
+    /**
+     * One topic.
+     *
+     * @param end the sum of its partitions' end offsets
+     * @param since when it was first seen with this end
+     * @param wasDrained whether a group was seen at this end; Kafka forgets that when the group's offsets expire
+     */
+    public record Topic(long end, Instant since, boolean wasDrained) {}
+
+    public EndOffsets {
+        topics = Collections.unmodifiableMap(new TreeMap<>(topics));
+    }
+
+    /** Compares the logs with the run's note, and updates it. A topic that the note lacks has changed. */
+    public static EndOffsets observe(
+            String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drained, StepContext context) {
+        String key = "kafka/end-offsets/" + datacenter;
+        Optional<EndOffsets> before = context.notes().find(key, EndOffsets.class);
+        Map<String, Topic> topics = new HashMap<>();
+        new ReadingView(logs, List.of()).written().forEach((name, end) -> {
+            Topic known = before.map(note -> note.topics().get(name))
+                    .filter(topic -> topic.end() == end)
+                    .orElseGet(() -> new Topic(end, context.now(), false));
+            topics.put(name, new Topic(end, known.since(), known.wasDrained() || drained.contains(name)));
+        });
+        EndOffsets seen = new EndOffsets(before.map(EndOffsets::firstRead).orElse(context.now()), topics);
+        if (!before.equals(Optional.of(seen))) {
+            context.notes().keep(key, seen);
+        }
+        return seen;
+    }
+
+    /** Returns for how long no topic has changed. */
+    Duration quietFor(Instant now) {
+        return Duration.between(
+                topics.values().stream()
+                        .map(Topic::since)
+                        .max(Comparator.naturalOrder())
+                        .orElse(firstRead),
+                now);
+    }
+
+    /** Lists the topics that were seen to grow or to appear within this period. */
+    public List<String> listChangedWithin(Duration period, Instant now) {
+        return topics.entrySet().stream()
+                .filter(topic -> topic.getValue().since().isAfter(firstRead)
+                        && topic.getValue().since().plus(period).isAfter(now))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public boolean wasDrained(String topic) {
+        return Optional.ofNullable(topics.get(topic)).filter(Topic::wasDrained).isPresent();
+    }
+
+    /** Tells whether no record was ever written to any of the topics. */
+    public boolean isUnused() {
+        return topics.values().stream().allMatch(topic -> topic.end() == 0);
+    }
+
+    public Measurement toMeasurement(String title, String method, List<String> unobserved, Instant now) {
+        List<List<String>> rows = topics.entrySet().stream()
+                .map(topic -> List.of(
+                        topic.getKey(),
+                        String.valueOf(topic.getValue().end()),
+                        topic.getValue().since().truncatedTo(ChronoUnit.SECONDS).toString()))
+                .toList();
+        return new Measurement(
+                title, now, method, List.of("topic", "sum of end offsets", "unchanged since"), rows, unobserved);
+    }
+}

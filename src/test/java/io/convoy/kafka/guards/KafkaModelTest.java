@@ -1,0 +1,73 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.ModelRun;
+import io.convoy.execution.guard.ModelWorld;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.model.PaymentsView;
+import io.convoy.kafka.model.ServerState.Condition;
+import io.convoy.kafka.planning.DrainOutPlan;
+import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.sharedcluster.SharedClusterMigration;
+import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.kafka.sharedcluster.ZooKeeperPlanTest;
+import io.convoy.kafka.twoclusters.TwoClustersTest;
+import io.convoy.kafka.zookeeper.Promotion;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.PlannedServer;
+import io.convoy.plan.model.PlannedStep;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the generated plan of every Kafka strategy with the real guards, forwards and back, with seeded faults between polls. */
+class KafkaModelTest {
+
+    @ParameterizedTest
+    @MethodSource("worlds")
+    void noDataIsDeletedThatTheOperatorDidNotNameAndEveryRunEnds(Function<Random, ModelWorld> worlds) {
+        ModelRun.assertSafe(worlds);
+    }
+
+    @Test
+    void dataIsLostWithoutAnyOneGuard() {
+        ModelRun.assertEveryGuardIsNeeded(
+                worlds().stream().map(Named::getPayload).toList());
+    }
+
+    static List<Named<Function<Random, ModelWorld>>> worlds() {
+        ChangePlan mirror = MirrorMakerPlan.of("fleet", TwoClustersTest.move());
+        Promotion promotion = new Promotion(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
+        return List.of(
+                twoClusters("drain-out", DrainOutPlan.of("fleet", TwoClustersTest.move())),
+                twoClusters("MirrorMaker", mirror),
+                twoClusters("MirrorMaker, stopped first as in earlier releases", stoppingMirrorFirst(mirror)),
+                shared("forked ZooKeeper", ZooKeeperPlanTest.move(Condition.LEADER)),
+                shared("promoted ZooKeeper", ZooKeeperPlanTest.alone(promotion)),
+                shared("KRaft", PaymentsView.healthy()),
+                shared("KRaft with dedicated controllers", PaymentsView.withControllersApart()));
+    }
+
+    private static Named<Function<Random, ModelWorld>> shared(String name, SharedClusterMigration move) {
+        ChangePlan plan = SharedClusterPlan.of("fleet", move);
+        return Named.of(name, random -> new SharedClusterWorld(plan, move));
+    }
+
+    private static Named<Function<Random, ModelWorld>> twoClusters(String name, ChangePlan plan) {
+        Cluster cluster = PaymentsView.cluster();
+        return Named.of(name, random -> new TwoClusterWorld(plan, cluster, random));
+    }
+
+    private static ChangePlan stoppingMirrorFirst(ChangePlan plan) {
+        List<PlannedStep> steps = new ArrayList<>(plan.steps());
+        int stop = steps.stream().map(step -> step.id().word()).toList().indexOf("stop-mirror");
+        Collections.swap(steps, stop - 1, stop);
+        return new ChangePlan(
+                plan.fleet(), plan.cluster(), plan.strategy(), plan.summary(), plan.findings(), plan.facts(), steps);
+    }
+}

@@ -1,0 +1,97 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.ModelWorld;
+import io.convoy.execution.run.Outcome;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Step;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What the simulated worlds of all Kafka strategies share: the plan, the steps without effect, and the record of lost data. */
+abstract class KafkaWorld implements ModelWorld, ClusterContents.Source {
+
+    static final Outcome DONE = Outcome.done();
+    static final Outcome UNDER_WAY = Outcome.waiting("under way", Duration.ZERO);
+
+    /** Steps that touch no topic and no disk. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of(
+            "await-quiet",
+            "await-writes",
+            "check-partitions",
+            "copy-access",
+            "drain-topics",
+            "fork-metadata",
+            "found-cluster",
+            "gate",
+            "join-brokers",
+            "join-observers",
+            "leave-brokers",
+            "leave-clients",
+            "leave-groups",
+            "leave-servers",
+            "measure-offsets",
+            "mirror-topics",
+            "move-controllers",
+            "name-clients",
+            "point-of-no-return",
+            "promote-metadata",
+            "read-both",
+            "read-there",
+            "translate-groups",
+            "upgrade-quorum");
+
+    private final ChangePlan plan;
+    private final Cluster cluster;
+
+    /** Each piece of destroyed data, with the losses of which any one names it. */
+    private final Map<String, Set<String>> destroyed = new TreeMap<>();
+
+    KafkaWorld(ChangePlan plan, Cluster cluster) {
+        this.plan = plan;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public ChangePlan plan() {
+        return plan;
+    }
+
+    @Override
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public List<String> findLostData(Set<String> acceptedLosses) {
+        return destroyed.entrySet().stream()
+                .filter(data -> Collections.disjoint(data.getValue(), acceptedLosses))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    void recordLoss(String data, Set<String> names) {
+        destroyed.put(data, names);
+    }
+
+    /** @param wholeSide the name of the worst-case loss of the guard that protects the topic */
+    void recordLoss(SimulatedKafka.Topic topic, String wholeSide) {
+        Set<String> names = new HashSet<>(Set.of("topic:" + topic.name, wholeSide));
+        if (topic.name.startsWith("hr.")) {
+            names.add("hidden-topics:" + SimulatedKafka.HIDDEN_PATTERN);
+        }
+        recordLoss(topic.name + " with " + wholeSide, names);
+    }
+
+    static Outcome advanceWithoutEffect(Step step) {
+        if (!WITHOUT_EFFECT.contains(step.tag())) {
+            throw new AssertionError("The model does not know the step " + step.tag());
+        }
+        return DONE;
+    }
+}

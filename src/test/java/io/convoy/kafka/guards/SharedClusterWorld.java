@@ -1,0 +1,149 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.store.JsonMemory;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.guards.SimulatedKafka.Topic;
+import io.convoy.kafka.sharedcluster.SharedClusterMigration;
+import io.convoy.kafka.sharedcluster.SharedClusterPlan;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep.CleanMetadata;
+import io.convoy.plan.model.KafkaStep.JoinBrokers;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import io.convoy.plan.model.PlannedNode;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Old and new brokers in one cluster. As in the real steps, only the topics that Convoy can list are moved or checked. */
+final class SharedClusterWorld extends KafkaWorld {
+
+    private final SimulatedKafka kafka = new SimulatedKafka();
+    private final List<Integer> newBrokers;
+
+    /** The paths of other users in the new ZooKeeper ensemble, and whether the old ensemble has them. */
+    private final Map<String, Boolean> znodes = new TreeMap<>(Map.of("/neighbour", true));
+
+    SharedClusterWorld(ChangePlan plan, SharedClusterMigration move) {
+        super(plan, move.nodes().cluster());
+        MovePartitions step = plan.steps().stream()
+                .map(PlannedStep::apply)
+                .filter(MovePartitions.class::isInstance)
+                .map(MovePartitions.class::cast)
+                .findFirst()
+                .orElseThrow();
+        newBrokers = step.destination();
+        kafka.up.addAll(step.source());
+        kafka.write(kafka.create("payments", step.source()));
+    }
+
+    @Override
+    public List<DeletionGuard> guards() {
+        return List.of(new HiddenTopicsGuard(this), new ForeignZnodesGuard(step -> znodes));
+    }
+
+    @Override
+    public Outcome advance(Step step, StepContext context, JsonMemory memory) {
+        if (step instanceof ProvisionNodes provision) {
+            kafka.up.addAll(listIds(provision.software(), provision.nodes()).stream()
+                    .filter(newBrokers::contains)
+                    .toList());
+            return DONE;
+        }
+        if (step instanceof MovePartitions move) {
+            return moveFrom(move.source()) ? DONE : UNDER_WAY;
+        }
+        if (step instanceof RetireNodes retire) {
+            return retire(listIds(retire.software(), retire.nodes()), retire.datacenter());
+        }
+        if (step instanceof CleanMetadata) {
+            znodes.values().removeIf(hasOriginal -> hasOriginal);
+            znodes.keySet().forEach(path -> recordLoss(path, Set.of("znode:" + path, "znodes:other-users")));
+            znodes.clear();
+            return DONE;
+        }
+        return advanceWithoutEffect(step);
+    }
+
+    private static List<Integer> listIds(String software, List<PlannedNode> nodes) {
+        return software.equals(SharedClusterPlan.SOFTWARE)
+                ? nodes.stream().flatMap(node -> node.number().stream()).toList()
+                : List.of();
+    }
+
+    /** Returns whether no listed topic is left on these brokers. */
+    private boolean moveFrom(List<Integer> leaving) {
+        List<Integer> staying =
+                kafka.up.stream().filter(id -> !leaving.contains(id)).toList();
+        boolean isEmpty = true;
+        for (Topic topic : kafka.listVisible()) {
+            if (Collections.disjoint(topic.replicas, leaving)) {
+                continue;
+            }
+            isEmpty = false;
+            if (kafka.hasLeader(topic) && !staying.isEmpty()) {
+                topic.replicas.clear();
+                topic.replicas.addAll(staying);
+            }
+        }
+        return isEmpty;
+    }
+
+    private Outcome retire(List<Integer> leaving, String datacenter) {
+        if (!moveFrom(leaving)) {
+            return UNDER_WAY;
+        }
+        if (!Collections.disjoint(kafka.up, leaving)) {
+            kafka.stop(leaving);
+            return UNDER_WAY;
+        }
+        leaving.forEach(broker -> kafka.delete(broker).forEach(topic -> recordLoss(topic, "brokers:" + datacenter)));
+        return DONE;
+    }
+
+    @Override
+    public String injectFault(Random random, Position position) {
+        return switch (random.nextInt(5)) {
+            case 0 -> kafka.killBroker(random);
+            case 1 -> kafka.createOnOneBroker(false, random);
+            case 2 -> {
+                znodes.put("/late", false);
+                yield "a znode in the new ensemble only";
+            }
+            default -> kafka.createOnOneBroker(true, random);
+        };
+    }
+
+    @Override
+    public void repair(Random random) {
+        if (random.nextBoolean()) {
+            kafka.restartBrokers();
+        }
+        kafka.hasHidingAcl &= random.nextBoolean();
+    }
+
+    @Override
+    public boolean canBeSkipped(Step step) {
+        return step instanceof MovePartitions || step instanceof JoinBrokers;
+    }
+
+    @Override
+    public ClusterContents openShared(Cluster cluster) {
+        return kafka;
+    }
+
+    @Override
+    public ClusterContents open(Cluster cluster, String datacenter) {
+        throw new AssertionError("A shared cluster has no side " + datacenter);
+    }
+}

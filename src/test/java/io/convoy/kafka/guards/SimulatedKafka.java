@@ -1,0 +1,209 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.kafka.acls.TopicVisibility;
+import io.convoy.kafka.acls.TopicVisibility.BrokerLogs;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.model.BrokerId;
+import io.convoy.kafka.model.GroupState;
+import io.convoy.kafka.model.KafkaView.LiveBroker;
+import io.convoy.kafka.model.LiveBrokers;
+import io.convoy.kafka.model.LogSpan;
+import io.convoy.kafka.model.PartitionId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One simulated cluster. Each topic has one partition, and one consumer group commits for all of them. */
+final class SimulatedKafka implements ClusterContents {
+
+    static final String HIDDEN_PATTERN = "hr.*";
+
+    /** A topic. An ACL hides it if its name matches {@link #HIDDEN_PATTERN}. */
+    static final class Topic {
+        final String name;
+        final Set<Integer> replicas = new TreeSet<>();
+        long end;
+        long committed;
+
+        /** How far MirrorMaker has copied this topic to another cluster. */
+        long copied;
+
+        /** Whether a producer other than MirrorMaker has written to it. */
+        boolean hasOwnRecords;
+
+        Topic(String name) {
+            this.name = name;
+        }
+
+        PartitionId partition() {
+            return new PartitionId(name, 0);
+        }
+    }
+
+    final Map<String, Topic> topics = new TreeMap<>();
+    final Set<Integer> up = new TreeSet<>();
+
+    /** The brokers that are down and have their disks. */
+    final Set<Integer> down = new TreeSet<>();
+
+    /** The offsets that MirrorMaker has recorded here. */
+    final Map<PartitionId, Long> mirrorOffsets = new HashMap<>();
+
+    boolean hasHidingAcl;
+
+    Topic create(String name, Collection<Integer> replicas) {
+        return topics.computeIfAbsent(name, any -> {
+            Topic topic = new Topic(name);
+            topic.replicas.addAll(replicas);
+            return topic;
+        });
+    }
+
+    /** Creates a topic with one replica and one record. */
+    String createOnOneBroker(boolean isHidden, Random random) {
+        if (up.isEmpty()) {
+            return "no broker takes a topic";
+        }
+        hasHidingAcl |= isHidden;
+        Topic topic = create((isHidden ? "hr.t" : "t") + random.nextInt(1_000_000), List.of(pick(up, random)));
+        write(topic);
+        return "created " + topic.name + " on " + topic.replicas;
+    }
+
+    void write(Topic topic) {
+        if (hasLeader(topic)) {
+            topic.end++;
+            topic.hasOwnRecords = true;
+        }
+    }
+
+    String killBroker(Random random) {
+        if (up.isEmpty()) {
+            return "no broker is up";
+        }
+        int broker = pick(up, random);
+        stop(List.of(broker));
+        return "broker " + broker + " died";
+    }
+
+    void stop(Collection<Integer> brokers) {
+        List.copyOf(brokers).stream().filter(up::remove).forEach(down::add);
+    }
+
+    void restartBrokers() {
+        up.addAll(down);
+        down.clear();
+    }
+
+    /** Deletes a broker's disk, and returns the topics that lose their last replica. */
+    List<Topic> delete(int broker) {
+        up.remove(broker);
+        down.remove(broker);
+        topics.values().forEach(topic -> topic.replicas.remove(broker));
+        List<Topic> gone = topics.values().stream()
+                .filter(topic -> topic.replicas.isEmpty())
+                .toList();
+        topics.values().removeAll(gone);
+        return gone;
+    }
+
+    boolean hasLeader(Topic topic) {
+        return !Collections.disjoint(topic.replicas, up);
+    }
+
+    List<Topic> listVisible() {
+        return topics.values().stream().filter(topic -> !isHidden(topic.name)).toList();
+    }
+
+    static <T> T pick(Collection<T> choices, Random random) {
+        return List.copyOf(choices).get(random.nextInt(choices.size()));
+    }
+
+    private boolean isHidden(String topic) {
+        return hasHidingAcl && topic.startsWith("hr.");
+    }
+
+    @Override
+    public LiveBrokers readBrokers() {
+        if (up.isEmpty()) {
+            throw new UnreachableKafkaException("No broker is up");
+        }
+        return new LiveBrokers(
+                "simulated",
+                up.stream()
+                        .map(id -> new LiveBroker(new BrokerId(id), "broker-" + id, 9092, Optional.empty()))
+                        .toList());
+    }
+
+    @Override
+    public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects) {
+        readBrokers();
+        List<BrokerLogs> logs = brokers.stream().map(this::readLogDirectories).toList();
+        Set<String> hidden = Stream.concat(
+                        suspects.stream(), logs.stream().flatMap(broker -> broker.bytesByTopic().keySet().stream()))
+                .filter(this::isHidden)
+                .collect(Collectors.toSet());
+        return new TopicVisibility(logs, hidden, hasHidingAcl ? Set.of(HIDDEN_PATTERN) : Set.of());
+    }
+
+    private BrokerLogs readLogDirectories(int broker) {
+        return up.contains(broker)
+                ? new BrokerLogs(
+                        broker,
+                        topics.values().stream()
+                                .filter(topic -> topic.replicas.contains(broker))
+                                .collect(Collectors.toMap(topic -> topic.name, topic -> topic.end)),
+                        Optional.empty())
+                : new BrokerLogs(broker, Map.of(), Optional.of("down"));
+    }
+
+    @Override
+    public Map<PartitionId, LogSpan> readLogs() {
+        readBrokers();
+        if (!listVisible().stream().allMatch(this::hasLeader)) {
+            throw new UnreachableKafkaException("A partition has no leader");
+        }
+        return listVisible().stream().collect(Collectors.toMap(Topic::partition, topic -> new LogSpan(0, topic.end)));
+    }
+
+    @Override
+    public List<GroupState> readGroups() {
+        readBrokers();
+        return List.of(new GroupState(
+                "app",
+                0,
+                Set.of(),
+                listVisible().stream()
+                        .filter(topic -> topic.committed > 0)
+                        .collect(Collectors.toMap(Topic::partition, topic -> topic.committed))));
+    }
+
+    @Override
+    public boolean isReadTo(PartitionId partition, long from, long end) {
+        return from >= end;
+    }
+
+    @Override
+    public Function<PartitionId, Optional<Long>> readCopiedOffsets(String source) {
+        readBrokers();
+        return partition -> Optional.ofNullable(mirrorOffsets.get(partition));
+    }
+
+    @Override
+    public Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source) {
+        return listVisible().stream()
+                .filter(topic -> topic.hasOwnRecords && partitions.contains(topic.partition()))
+                .map(topic -> topic.name)
+                .collect(Collectors.toSet());
+    }
+}

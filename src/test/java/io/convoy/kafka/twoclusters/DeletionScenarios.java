@@ -1,0 +1,152 @@
+package io.convoy.kafka.twoclusters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepDriver;
+import io.convoy.execution.store.JsonNotes;
+import io.convoy.kafka.client.KafkaRig;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.guards.DrainedClusterGuard;
+import io.convoy.kafka.guards.GuardProbe;
+import io.convoy.kafka.guards.MirrorRollbackGuard;
+import io.convoy.kafka.guards.MirroredSourceGuard;
+import io.convoy.lab.kafkaclients.PairWitness;
+import io.convoy.lab.nodes.KafkaLayout;
+import io.convoy.lab.nodes.TestLab;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Step;
+import io.convoy.plan.model.TwoClusterStep.ReadThere;
+import io.convoy.provision.Provisioners;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Late writes, new topics and groups that never return, against the guards and steps of two real clusters. */
+record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
+
+    private static final String RETIRE = "retire-dc_from";
+    private static final String LATE_TOPIC = "forgotten";
+    private static final Provisioners LAB = new Provisioners(TestLab::provisioner);
+
+    GuardProbe drainGuard() {
+        return probe(new DrainedClusterGuard(rig.links(), LAB));
+    }
+
+    /** Returns the losses that a rollback of a MirrorMaker move would have to name now. */
+    List<String> listLossesOfMirrorRollback() {
+        return probe(new MirrorRollbackGuard(rig.links(), LAB)).listObjections("provision-dc_to", Direction.BACK);
+    }
+
+    /** The group "slow" has read the topic "paid" to its end, which is offset 6. */
+    void retireDrainedSourceAfterLateWrites() throws Exception {
+        GuardProbe guard = drainGuard();
+        guard.awaitConsent(RETIRE, Direction.FORWARD);
+        writeLate();
+        assertThat(guard.listObjections(RETIRE, Direction.FORWARD))
+                .containsExactly("group:slow", "topic:" + LATE_TOPIC, "topic:paid");
+
+        try (Admin admin = TestPair.admin(TestPair.SOURCE)) {
+            admin.alterConsumerGroupOffsets("slow", Map.of(new TopicPartition("paid", 0), new OffsetAndMetadata(7)))
+                    .all()
+                    .get();
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(guard.listObjections(RETIRE, Direction.FORWARD))
+                        .containsExactly("topic:" + LATE_TOPIC));
+        guard.acceptLoss("topic", LATE_TOPIC);
+        guard.retire(RETIRE);
+
+        assertThat(guard.notes().listMeasurements())
+                .flatExtracting(Measurement::rows)
+                .anyMatch(row -> row.subList(0, 2).equals(List.of("paid", "7")));
+    }
+
+    void retireMirroredSourceAfterLateWrites(MirrorKeeper keeper) throws Exception {
+        GuardProbe guard = probe(new MirroredSourceGuard(rig.links(), LAB, keeper));
+        guard.awaitConsent(RETIRE, Direction.FORWARD);
+        writeLate();
+        assertThat(guard.listObjections(RETIRE, Direction.FORWARD))
+                .containsExactly("topic:" + LATE_TOPIC, "topic:paid");
+
+        guard.retire(RETIRE);
+
+        assertThat(readTimestamps(TestPair.DESTINATION, LATE_TOPIC, 1)).hasSize(1);
+        assertThat(readTimestamps(TestPair.DESTINATION, "paid", 41)).hasSize(41);
+    }
+
+    void waiveGroupThatNeverReturns(ReadThere planned) {
+        ReadThere step = new ReadThere(
+                planned.source(), planned.destination(), "", List.of(PairWitness.GROUP, "console-consumer-1"));
+        assertWaivable(new ReadThereHandler(rig.links()), step, "console-consumer-1");
+    }
+
+    <S extends Step> void assertWaivable(StatelessHandler<S> handler, S step, String group) {
+        StepDriver driver = new StepDriver(
+                rig.cluster(),
+                new StepDriver.Patience(Duration.ofMinutes(1), Duration.ofMillis(200)),
+                UnreachableKafkaException.class::isInstance);
+        Outcome outcome = driver.until(handler, step, seen -> StepObjections.listIn(seen).stream()
+                .map(StepObjection::name)
+                .toList()
+                .equals(List.of("group:" + group)));
+        driver.overrule(outcome);
+        assertThat(driver.complete(handler, step)).anyMatch(line -> line.contains("waived groups " + group));
+    }
+
+    static void send(String topic) throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", TestPair.SOURCE.bootstrapServers()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>(topic, 0, null, new byte[1])).get();
+        }
+    }
+
+    /** Reads at least so many committed records of the topic's first partition. */
+    static List<Long> readTimestamps(KafkaLayout cluster, String topic, int records) {
+        List<Long> timestamps = new ArrayList<>();
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                cluster.bootstrapServers(),
+                "auto.offset.reset",
+                "earliest",
+                "isolation.level",
+                "read_committed");
+        try (KafkaConsumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(300)).forEach(record -> timestamps.add(record.timestamp()));
+                return timestamps.size() >= records;
+            });
+        }
+        return timestamps;
+    }
+
+    private static void writeLate() throws Exception {
+        TestPair.createTopic(LATE_TOPIC, 1, Map.of());
+        send(LATE_TOPIC);
+        send("paid");
+    }
+
+    private GuardProbe probe(DeletionGuard guard) {
+        return new GuardProbe(plan, rig.cluster(), JsonNotes.empty(), guard);
+    }
+}
