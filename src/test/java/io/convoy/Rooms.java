@@ -95,7 +95,7 @@ final class Rooms {
             kafka.sharedcluster       model config managed client placement reassignment partitions zookeeper measurements twoclusters
             kafka.planning            model config managed client acls clients measurements twoclusters sharedcluster
             kafka.brokers             model config client acls partitions sharedcluster
-            kafka.guards              model config client acls twoclusters
+            kafka.guards              model config client acls zookeeper twoclusters
             kafka.discovery           model managed client
             kubernetes.model
             kubernetes.client         model
@@ -202,7 +202,11 @@ final class Rooms {
             "kafka.brokers.KafkaChangeProbe",
             "kafka.clients.ClientNaming",
             "kafka.cutover.ReturnedClientsGuard",
+            "kafka.guards.DrainedClusterGuard",
+            "kafka.guards.ForeignZnodesGuard",
             "kafka.guards.HiddenTopicsGuard",
+            "kafka.guards.MirrorRollbackGuard",
+            "kafka.guards.MirroredSourceGuard",
             "kafka.partitions.AssignmentDecisions",
             "kafka.partitions.Canaries",
             "kafka.partitions.ProducerLatency",

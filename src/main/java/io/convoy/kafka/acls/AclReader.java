@@ -45,7 +45,7 @@ public final class AclReader {
     private static final String ANY = "*";
 
     /** A broker that has just died is listed for some more seconds, and must not hold up the poll for long. */
-    private static final int LOG_DIRS_TIMEOUT_MILLIS = 8_000;
+    private static final int LOG_DIRS_TIMEOUT_MILLIS = 4_000;
 
     private final Admin admin;
     private final KafkaLook.Answers answers;

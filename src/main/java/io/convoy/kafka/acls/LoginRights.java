@@ -85,7 +85,8 @@ public record LoginRights(
                     Severity.WARNING,
                     "hidden topics",
                     "Convoy cannot show that its login would see topics named " + Objection.names(patterns)
-                            + ". If a broker's log directories cannot be read, for example once it has stopped, its deletion waits for that right or for an override.",
+                            + ". If a broker's log directories cannot be read, for example once it has"
+                            + " stopped, its deletion waits for that right or for an override.",
                     HOW_TO_GRANT));
         }
         return findings;

@@ -106,15 +106,16 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
                                 .collect(Collectors.joining(", "))))
                 .toList();
         List<String> unobserved = new ArrayList<>();
-        unobserved.add(
-                "Rules of an authorizer that does not list them as ACLs show only for topics in a readable log directory.");
+        unobserved.add("Rules of an authorizer that does not list them as ACLs show only for topics in a"
+                + " readable log directory.");
         if (!deniedPatterns.isEmpty()) {
             unobserved.add("The login may not describe topics named " + String.join(", ", deniedPatterns) + ".");
         }
         return new Measurement(
                 title,
                 at,
-                "DescribeLogDirs of each broker was compared with the listed topics. Each unlisted topic, and each topic pattern of the ACLs, was described by name.",
+                "DescribeLogDirs of each broker was compared with the listed topics. Each unlisted"
+                        + " topic, and each topic pattern of the ACLs, was described by name.",
                 List.of("broker", "log directories", "topics in them", "hidden from Convoy"),
                 rows,
                 unobserved);

@@ -96,10 +96,12 @@ public final class DrainedClusterGuard implements DeletionGuard {
                         "kafka/last-proof/" + datacenter,
                         ends.toMeasurement(
                                 "End offsets of " + datacenter + " at the last check before its deletion",
-                                "The end offsets were compared with those of every earlier check, and with the committed offsets of all consumer groups.",
+                                "The end offsets were compared with those of every earlier check, and"
+                                        + " with the committed offsets of all consumer groups.",
                                 List.of(
                                         TopicLosses.describeBlindSpot(run.quiet()),
-                                        "A committed offset does not show that the application has processed the record.",
+                                        "A committed offset does not show that the application has"
+                                                + " processed the record.",
                                         "Topics that an override named as lost are left out."),
                                 context.now()));
         List<StepObjection> lags = new TreeMap<>(drain.describeLags())
@@ -108,7 +110,8 @@ public final class DrainedClusterGuard implements DeletionGuard {
                         .toList();
         boolean needsQuiet = datacenter.equals(run.source()) || !ends.isUnused();
         return losses.raise(
-                        "Move its producers away and let the consumers read it to the end; the step then continues by itself.",
+                        "Move its producers away and let the consumers read it to the end; the step then"
+                                + " continues by itself.",
                         lags)
                 .or(() -> needsQuiet ? losses.awaitQuiet(ends.firstRead(), run.quiet()) : Optional.empty());
     }

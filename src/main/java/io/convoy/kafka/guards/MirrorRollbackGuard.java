@@ -91,10 +91,15 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                                 .toMeasurement(
                                         "End offsets of " + run.destination()
                                                 + " at the last check before its deletion",
-                                        "Each partition with records was checked for producers other than MirrorMaker, and for records that arrived after MirrorMaker stopped.",
+                                        "Each partition with records was checked for producers other"
+                                                + " than MirrorMaker, and for records that arrived after"
+                                                + " MirrorMaker stopped.",
                                         List.of(
-                                                "Records that were written to a mirrored partition while MirrorMaker ran are not seen if their producer is not idempotent, or if the brokers have expired its id.",
-                                                "Empty topics, and topics that an override named as lost, are left out."),
+                                                "Records that were written to a mirrored partition while"
+                                                        + " MirrorMaker ran are not seen if their producer is not"
+                                                        + " idempotent, or if the brokers have expired its id.",
+                                                "Empty topics, and topics that an override named as"
+                                                        + " lost, are left out."),
                                         context.now()));
         return losses.raise(
                         "Move its producers back to " + run.source()

@@ -101,7 +101,8 @@ public final class MirroredSourceGuard implements DeletionGuard {
                     if (offset > log.end() || copy.end() == 0) {
                         losses.add(
                                 partition.topic(),
-                                "MirrorMaker's offsets do not fit the logs: the topic was deleted or recreated in one of the clusters");
+                                "MirrorMaker's offsets do not fit the logs: the topic was deleted or"
+                                        + " recreated in one of the clusters");
                     }
                 }));
         EndOffsets ends = EndOffsets.observe(run.source(), logs, Set.of(), context);
@@ -111,7 +112,9 @@ public final class MirroredSourceGuard implements DeletionGuard {
                         "kafka/last-proof/" + run.source(),
                         ends.toMeasurement(
                                 "End offsets of " + run.source() + " at the last check before its deletion",
-                                "The end offsets were compared with those of every earlier check, and with the offsets that MirrorMaker has recorded. Each copied partition has a log in "
+                                "The end offsets were compared with those of every earlier check, and"
+                                        + " with the offsets that MirrorMaker has recorded. Each copied partition"
+                                        + " has a log in "
                                         + run.destination() + ".",
                                 List.of(
                                         TopicLosses.describeBlindSpot(run.quiet()),

@@ -79,7 +79,8 @@ public final class MirrorMakerPlan {
         findings.add(new Finding(
                 Severity.WARNING,
                 "exactly once",
-                "Every record is copied once, but offsets differ between the clusters: consumers get the last records that"
+                "Every record is copied once, but offsets differ between the clusters: consumers get the"
+                        + " last records that"
                         + " they read before their switch again, and may see part of a transaction.",
                 "Consumers that cannot tolerate this must keep track of what they have processed."));
         timestampFinding().ifPresent(findings::add);
@@ -104,7 +105,9 @@ public final class MirrorMakerPlan {
                         "make-topics",
                         "Create the topics of " + source + " in " + target,
                         topics(keepingTimestamps()),
-                        "MirrorMaker would create them all with the same replication factor, and producers need the original one. For now they use CreateTime and have no limits on timestamps, so that copies keep the time of their originals.")
+                        "MirrorMaker would create them all with the same replication factor, and"
+                                + " producers need the original one. For now they use CreateTime and have no"
+                                + " limits on timestamps, so that copies keep the time of their originals.")
                 .notUndone("They hold only copies and are deleted with their brokers."));
         steps.add(drafts.access());
         MeasurementDrafts measurements = MeasurementDrafts.ofTwoClusters(source, target);
@@ -145,15 +148,17 @@ public final class MirrorMakerPlan {
                         Severity.WARNING,
                         "timestamps",
                         "These topics use LogAppendTime: " + Objection.names(topics)
-                                + ". Copies keep their timestamps until the producers' switch begins; later ones get the time of the copy. So does a topic that is created during the move, if LogAppendTime is the brokers' default.",
+                                + ". Copies keep their timestamps until the producers' switch begins;"
+                                + " later ones get the time of the copy. So does a topic that is created"
+                                + " during the move, if LogAppendTime is the brokers' default.",
                         "Move the producers soon after the point of no return."));
     }
 
     private List<StepDraft> mirroring() {
         return List.of(
                 StepDraft.of("mirror", "start-mirror", "Start MirrorMaker", mirror.start(), TwoClusterDrafts.PER_NODE)
-                        .because(
-                                "It copies records, topic configurations and the groups' offsets, in one direction only.")
+                        .because("It copies records, topic configurations and the groups' offsets, in one"
+                                + " direction only.")
                         .undoneBy(mirror.stop(), "Copying stops; the source is not affected."),
                 StepDraft.of(
                                 "mirror",
@@ -265,8 +270,8 @@ public final class MirrorMakerPlan {
                                 new MirrorTopics(source, target, NEARLY),
                                 TwoClusterDrafts.LOOK)
                         .within(Duration.ofDays(1))
-                        .because(
-                                "After the next step, copies to a LogAppendTime topic get the time at which they are copied.")
+                        .because("After the next step, copies to a LogAppendTime topic get the time at"
+                                + " which they are copied.")
                         .notUndone("This step changes nothing."),
                 drafts.topics(
                                 "producers",
@@ -293,7 +298,8 @@ public final class MirrorMakerPlan {
                                 "set-timestamp-limits",
                                 "Give the topics in " + target + " the timestamp limits of " + source,
                                 topics(Map.of()),
-                                "Any earlier, they could have refused a copy. All other settings are aligned with the source once more.")
+                                "Any earlier, they could have refused a copy. All other settings are"
+                                        + " aligned with the source once more.")
                         .notUndone("The point of no return has been passed."),
                 drafts.arriving());
     }

@@ -67,8 +67,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                                 + " as a separate cluster",
                         step,
                         PER_NODE.multipliedBy(Math.max(1, move.numbered().size())))
-                .because(
-                        "Its own cluster id and controllers keep it separate from the source: neither can harm the other.")
+                .because("Its own cluster id and controllers keep it separate from the source: neither"
+                        + " can harm the other.")
                 .undoneBy(Retirements.ofSecondCluster(step, move.nodes().target()), "The new brokers are deleted.");
     }
 
@@ -163,8 +163,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         new AwaitQuiet(source(), quietTime()),
                         quietTime().plus(LOOK))
                 .within(quietTime().plusDays(1))
-                .because(
-                        "A forgotten producer would write records that no consumer reads, and fail when the source stops.")
+                .because("A forgotten producer would write records that no consumer reads, and fail when"
+                        + " the source stops.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -216,10 +216,11 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                                 move.sourceBroker(),
                                 move.seen().map(Seen::view)),
                         PER_NODE)
-                .because(
-                        "Right before they stop, Convoy checks again that no topic is hidden from it, that none has grown for "
-                                + DurationWords.of(quietTime())
-                                + " (target.clientsQuiet), and that the last records have been read or copied. It cannot see a producer that writes more rarely.")
+                .because("Right before they stop, Convoy checks again that no topic is hidden from it,"
+                        + " that none has grown for "
+                        + DurationWords.of(quietTime())
+                        + " (target.clientsQuiet), and that the last records have been read or"
+                        + " copied. It cannot see a producer that writes more rarely.")
                 .notUndone("The point of no return has been passed.");
     }
 }

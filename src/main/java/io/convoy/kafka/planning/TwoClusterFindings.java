@@ -90,7 +90,9 @@ final class TwoClusterFindings {
                     "topics that stay",
                     "These topics are not moved, because their names are those of Kafka's and MirrorMaker's own: "
                             + Objection.names(staying) + ".",
-                    "If an application uses one of them, have it use a topic with another name first. The source is deleted only after an override has named each that holds records as lost.");
+                    "If an application uses one of them, have it use a topic with another name first."
+                            + " The source is deleted only after an override has named each that holds records as"
+                            + " lost.");
         }
     }
 
@@ -190,7 +192,8 @@ final class TwoClusterFindings {
                     "No consumer group has committed offsets for these topics, so Convoy cannot see who reads them or"
                             + " how far: "
                             + Objection.names(topics) + ".",
-                    "Ask their owners. The source is deleted only after an override has named each such topic as lost.");
+                    "Ask their owners. The source is deleted only after an override has named each such"
+                            + " topic as lost.");
         }
     }
 

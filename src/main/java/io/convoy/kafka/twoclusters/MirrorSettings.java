@@ -32,7 +32,8 @@ public record MirrorSettings(TwoClusterMigration move) {
 
     /** MirrorMaker's default exclusions, and every timestamp setting: it would otherwise restore the limits while it copies. */
     private static final String UNSYNCED_SETTINGS =
-            ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable, min.insync.replicas";
+            ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable,"
+                    + " min.insync.replicas";
 
     private static final String POLICIES = "org.apache.kafka.connect.mirror.";
     private static final int REPLICAS = 3;

@@ -136,7 +136,8 @@ class KafkaStrategiesIT {
                 OLD.onZooKeeper(ensemble.endpoints().get(0) + "/trips"),
                 "{mode: zookeeper, chroot: /trips, credentials: 'env:TRIPS_ZOOKEEPER', servers: " + ensemble.endpoints()
                         + "}",
-                "strategy: kafka-shared-cluster, zookeeperServers: [127.33.4.1:2181, 127.33.4.2:2181, 127.33.4.3:2181]");
+                "strategy: kafka-shared-cluster, zookeeperServers: [127.33.4.1:2181, 127.33.4.2:2181,"
+                        + " 127.33.4.3:2181]");
         assertThat(convoy.plan().toString()).contains("promote-metadata");
 
         moveShared();

@@ -1,7 +1,12 @@
 package io.convoy.kafka.guards;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.ModelRun;
 import io.convoy.execution.guard.ModelWorld;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunState.Direction;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.kafka.model.ServerState.Condition;
@@ -15,9 +20,11 @@ import io.convoy.kafka.zookeeper.Promotion;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Named;
@@ -38,6 +45,41 @@ class KafkaModelTest {
     void dataIsLostWithoutAnyOneGuard() {
         ModelRun.assertEveryGuardIsNeeded(
                 worlds().stream().map(Named::getPayload).toList());
+    }
+
+    @Test
+    void eachDeletionHasOneGuardAndNoOtherStepHasAny() {
+        assertThat(listGuardedSteps(DrainOutPlan.of("fleet", TwoClustersTest.move())))
+                .containsExactly("BACK provision-dc_new", "BACK make-topics", "FORWARD retire-dc_old");
+        ChangePlan mirror = MirrorMakerPlan.of("fleet", TwoClustersTest.move());
+        assertThat(listGuardedSteps(mirror)).containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old");
+        assertThat(listGuardedSteps(stoppingMirrorFirst(mirror)))
+                .containsExactly("BACK provision-dc_new", "FORWARD stop-mirror", "FORWARD retire-dc_old");
+        assertThat(listGuardedSteps(SharedClusterPlan.of("fleet", PaymentsView.withControllersApart())))
+                .containsExactly("BACK provision-dc_new", "FORWARD retire-dc_old", "FORWARD leave-dc_old");
+    }
+
+    private static List<String> listGuardedSteps(ChangePlan plan) {
+        List<DeletionGuard> guards = worlds().stream()
+                .flatMap(world -> world.getPayload().apply(new Random(0)).guards().stream())
+                .toList();
+        List<String> guarded = new ArrayList<>();
+        for (PlannedStep planned : plan.steps()) {
+            for (Direction direction : Direction.values()) {
+                Position position = new Position(plan, plan.steps().indexOf(planned), direction);
+                Optional<Step> step = direction == Direction.FORWARD
+                        ? Optional.of(planned.apply())
+                        : planned.undo().step();
+                guards.stream()
+                        .filter(guard -> step.flatMap(present -> guard.findRisk(present, position))
+                                .isPresent())
+                        .map(Object::getClass)
+                        .distinct()
+                        .forEach(guard ->
+                                guarded.add(direction + " " + planned.id().word()));
+            }
+        }
+        return guarded;
     }
 
     static List<Named<Function<Random, ModelWorld>>> worlds() {

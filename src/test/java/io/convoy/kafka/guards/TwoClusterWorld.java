@@ -57,8 +57,10 @@ final class TwoClusterWorld extends KafkaWorld implements Provisioner {
     @Override
     public List<DeletionGuard> guards() {
         Provisioners provisioners = new Provisioners(() -> this);
+        if (!run.isMirrored()) {
+            return List.of(new DrainedClusterGuard(this, provisioners));
+        }
         return List.of(
-                new DrainedClusterGuard(this, provisioners),
                 new MirrorRollbackGuard(this, provisioners),
                 new MirroredSourceGuard(this, provisioners, (cluster, now) -> {
                     copy();

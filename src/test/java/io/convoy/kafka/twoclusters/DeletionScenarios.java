@@ -3,6 +3,7 @@ package io.convoy.kafka.twoclusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.base.StepId;
 import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
@@ -10,7 +11,9 @@ import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
+import io.convoy.execution.run.StepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.UnreachableKafkaException;
@@ -24,11 +27,14 @@ import io.convoy.lab.nodes.TestLab;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.TwoClusterStep.ReadThere;
+import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import io.convoy.provision.Provisioners;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -97,11 +103,42 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
         assertWaivable(new ReadThereHandler(rig.links()), step, "console-consumer-1");
     }
 
-    <S extends Step> void assertWaivable(StatelessHandler<S> handler, S step, String group) {
-        StepDriver driver = new StepDriver(
+    /** A prefix under which nothing is copied stands in for offsets that MirrorMaker never translates. */
+    void waiveGroupWithoutTranslation(MirrorKeeper keeper) {
+        TranslateGroups step = new TranslateGroups("dc_from", "dc_to", "never-copied.", Duration.ZERO);
+        TranslateGroupsHandler handler = new TranslateGroupsHandler(rig.links(), keeper);
+        StepDriver driver = newDriver();
+        Instant now = Instant.now();
+        StepContext overdue = new StepContext(
+                StepDriver.RUN,
+                new StepId("step"),
+                Direction.FORWARD,
+                rig.cluster(),
+                1,
+                now,
+                now.minus(Duration.ofHours(1)),
+                Optional.empty(),
+                driver.notes());
+        Outcome outcome = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> handler.advance(step, overdue, new StepMemory<>(Optional.empty())),
+                        seen -> !StepObjections.listIn(seen).isEmpty());
+        assertThat(StepObjections.listIn(outcome))
+                .extracting(StepObjection::name)
+                .contains("group:paid");
+        driver.overrule(outcome);
+        driver.complete(handler, step);
+    }
+
+    private StepDriver newDriver() {
+        return new StepDriver(
                 rig.cluster(),
                 new StepDriver.Patience(Duration.ofMinutes(1), Duration.ofMillis(200)),
                 UnreachableKafkaException.class::isInstance);
+    }
+
+    <S extends Step> void assertWaivable(StatelessHandler<S> handler, S step, String group) {
+        StepDriver driver = newDriver();
         Outcome outcome = driver.until(handler, step, seen -> StepObjections.listIn(seen).stream()
                 .map(StepObjection::name)
                 .toList()

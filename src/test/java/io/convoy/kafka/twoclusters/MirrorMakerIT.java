@@ -222,6 +222,7 @@ class MirrorMakerIT {
         assertThat(group.committed().get(new PartitionId("paid", 0)))
                 .as("not beyond the records that were handled, and not at the beginning")
                 .isBetween(1L, (long) HANDLED);
+        scenarios().waiveGroupWithoutTranslation(keeper());
     }
 
     @Test

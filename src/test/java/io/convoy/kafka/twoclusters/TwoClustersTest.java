@@ -2,6 +2,8 @@ package io.convoy.kafka.twoclusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.kafka.model.KafkaView;
@@ -15,6 +17,7 @@ import io.convoy.kafka.model.ReadingView;
 import io.convoy.kafka.model.TopicShape;
 import io.convoy.kafka.planning.DrainOutPlan;
 import io.convoy.kafka.planning.MirrorMakerPlan;
+import io.convoy.kafka.twoclusters.ReadThereHandler.Subscriptions;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.Seen;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
@@ -22,6 +25,8 @@ import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedNode;
+import io.convoy.plan.model.TwoClusterStep.MakeTopics;
+import io.convoy.plan.model.TwoClusterStep.ReadThere;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +70,47 @@ public class TwoClustersTest {
         assertThat(copy.conflicts()).containsExactly("payments has 3 partitions there and 2 in the source");
         assertThat(copy.unknown()).containsExactly("message.format.version");
         assertThat(copy.configure()).isEmpty();
+    }
+
+    @Test
+    void copiesKeepTheirTimestampsAndAnOldLimitBecomesTheCurrentOnes() {
+        TopicShape topic = new TopicShape(
+                "payments",
+                1,
+                1,
+                Map.of("message.timestamp.type", "LogAppendTime", "message.timestamp.difference.max.ms", "5"));
+        Map<String, String> forCopies =
+                Map.of("message.timestamp.type", "CreateTime", "message.timestamp.before.max.ms", "9");
+
+        List<TopicShape> wanted = TopicCopy.listWanted(
+                List.of(topic), new MakeTopics("old", "new", Optional.of(forCopies), Optional.of("old.")));
+
+        assertThat(wanted).extracting(TopicShape::name).containsExactly("payments", "old.payments");
+        assertThat(wanted.get(0).settings())
+                .isEqualTo(Map.of(
+                        "message.timestamp.type",
+                        "LogAppendTime",
+                        "message.timestamp.before.max.ms",
+                        "5",
+                        "message.timestamp.after.max.ms",
+                        "5"));
+        assertThat(wanted.get(1).settings()).containsAllEntriesOf(forCopies);
+    }
+
+    @Test
+    void aGroupIsNotExpectedOnATopicOfWhichItHasOnlyStaleOffsets() {
+        GroupState stopped = new GroupState("app", 0, Set.of(), Map.of(FIRST, 1L, new PartitionId("left", 0), 1L));
+        GroupState reading = new GroupState("app", 1, Set.of(FIRST), Map.of());
+        ReadThere step = new ReadThere("old", "new", "", List.of("app"));
+        RunNotes notes = JsonNotes.empty();
+        assertThat(ReadThereHandler.findLacks(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
+                .containsEntry("app", "does not read left");
+
+        Subscriptions.add(List.of(reading), notes);
+        Subscriptions.add(List.of(stopped), notes);
+
+        assertThat(ReadThereHandler.findLacks(step, List.of(stopped), List.of(reading), Subscriptions.find(notes)))
+                .isEmpty();
     }
 
     @Test
