@@ -50,7 +50,7 @@ public record ClientHabits(
 
     /** Requests a minute at this level, by node; those without any are left out. */
     public Map<String, Long> perMinute(CrossingLevel level) {
-        long ofTools = level == CrossingLevel.SERIAL ? mostTransactionsOfTools() : 0;
+        long ofTools = mostTransactionsOfTools(level, lately);
         Map<String, Long> nodes = new TreeMap<>(AddressOrder.BY_NUMBER);
         lately.forEach((node, counts) -> {
             long requests = counts.at(level, tools) - ofTools;
@@ -61,9 +61,18 @@ public record ClientHabits(
         return nodes;
     }
 
+    /** Whether an application has used this level since a node was started, for example a job that is not running now. */
+    public boolean wasUsed(CrossingLevel level) {
+        long ofTools = mostTransactionsOfTools(level, everything);
+        return everything.values().stream().anyMatch(counts -> counts.atSinceStart(level, tools) > ofTools);
+    }
+
     /** A coordinator does not count transactions by keyspace, but each one is prepared by at least one replica. */
-    private long mostTransactionsOfTools() {
-        Map<String, Long> prepares = sumPrepares(lately);
+    private long mostTransactionsOfTools(CrossingLevel level, Map<String, RequestCounts> nodes) {
+        if (level != CrossingLevel.SERIAL) {
+            return 0;
+        }
+        Map<String, Long> prepares = sumPrepares(nodes);
         if (!prepares.isEmpty() && prepares.keySet().stream().noneMatch(tools::isUserKeyspace)) {
             return Long.MAX_VALUE;
         }

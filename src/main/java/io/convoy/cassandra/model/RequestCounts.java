@@ -55,6 +55,12 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
         return Math.max(0, reads) + Math.max(0, writes);
     }
 
+    /** The same since the node's start, during which the role {@code cassandra} may have been in use at any time. */
+    long atSinceStart(CrossingLevel level, KnownTools tools) {
+        Authentication cautious = new Authentication(authentication.readLevel(), authentication.writeLevel(), true);
+        return new RequestCounts(byName, beforeLevels, cautious).at(level, tools);
+    }
+
     private long authReads(CrossingLevel level) {
         if (authentication.readLevel().equals(level.name())) {
             return count("Read/" + Keyspace.SYSTEM_AUTH);

@@ -20,6 +20,7 @@ public final class ClientChecks {
     static final List<PreflightCheck> ALL = List.of(
             ClientChecks::notKnown,
             (move, topology) -> crossing(topology.habits(), move.source()),
+            ClientChecks::earlierLevels,
             ClientChecks::transactions,
             ClientList::describe);
 
@@ -52,12 +53,26 @@ public final class ClientChecks {
     private static Finding crossing(CrossingLevel level, Map<String, Long> nodes, String local) {
         String message = "They use " + level + " (" + (isBlocker(level) ? counted(nodes) : named(nodes)) + "), "
                 + harm(level) + ".";
-        String remedy = "Set these clients to " + (level == CrossingLevel.SERIAL ? "LOCAL_SERIAL" : instead(level))
+        String remedy = "Set these clients to " + instead(level)
                 + ", with " + local
                 + " as their local datacenter. Plan again a minute after the last of them has changed.";
         return isBlocker(level)
                 ? PreflightCheck.blocker("clients", message, remedy)
                 : PreflightCheck.warning("clients", message, remedy);
+    }
+
+    /** Two samples miss a periodic job. The counters since a node's start do not, but they also remember a client that was corrected. */
+    private static Stream<Finding> earlierLevels(DatacenterMigration move, Topology topology) {
+        ClientHabits habits = topology.habits();
+        return Arrays.stream(CrossingLevel.values())
+                .filter(level -> isBlocker(level)
+                        && habits.wasUsed(level)
+                        && habits.perMinute(level).isEmpty())
+                .map(level -> PreflightCheck.warning(
+                        "earlier clients",
+                        "Since a node was started, a client has used " + level + ", " + harm(level)
+                                + ". No recent sample shows it.",
+                        "If it is a periodic job, set it to " + instead(level) + " before the run."));
     }
 
     private static boolean isBlocker(CrossingLevel level) {
@@ -82,7 +97,11 @@ public final class ClientChecks {
     }
 
     private static String instead(CrossingLevel level) {
-        return level == CrossingLevel.ONE ? "LOCAL_ONE" : "LOCAL_QUORUM";
+        return switch (level) {
+            case ONE -> "LOCAL_ONE";
+            case SERIAL -> "LOCAL_SERIAL";
+            case QUORUM, ALL, EACH_QUORUM, TWO, THREE -> "LOCAL_QUORUM";
+        };
     }
 
     private static Stream<Finding> transactions(DatacenterMigration move, Topology topology) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Sends requests of known kinds through one node, and checks what its counters make of them. */
 public final class RequestCountScenario {
@@ -51,6 +52,8 @@ public final class RequestCountScenario {
         });
         assertThat(levels(reaper)).contains(CrossingLevel.SERIAL);
         assertThat(levels(reaper.without(REAPER))).isEmpty();
+        assertThat(Stream.of(CrossingLevel.QUORUM, CrossingLevel.SERIAL, CrossingLevel.ALL))
+                .noneMatch(reaper.without(REAPER)::wasUsed);
         assertThat(reaper.without(REAPER).transactionKeyspaces()).isEmpty();
 
         ClientHabits lock = during(() -> execute(

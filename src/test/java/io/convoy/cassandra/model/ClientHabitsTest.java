@@ -130,6 +130,18 @@ class ClientHabitsTest {
     }
 
     @Test
+    void aJobOutsideTheSamplesShowsInTheCountsSinceTheStart() {
+        Map<String, Long> counts = Map.of("Write-ALL", 3L, "Read-QUORUM", 900L, RequestCounts.ROLE_READS, 900L);
+        ClientHabits habits = between(counts, counts);
+
+        assertThat(habits.perMinute(CrossingLevel.ALL)).isEmpty();
+        assertThat(habits.wasUsed(CrossingLevel.ALL)).isTrue();
+        assertThat(habits.wasUsed(CrossingLevel.QUORUM))
+                .as("the default role's long session")
+                .isFalse();
+    }
+
+    @Test
     void theHistoryOfRepairsIsNoClient() {
         assertThat(between(Map.of(), Map.of("Write-ONE", 8L, "Write/system_distributed", 8L))
                         .perMinute(CrossingLevel.ONE))

@@ -178,8 +178,9 @@ class DatacenterMoveIT {
                     .extracting(finding -> finding.severity() + " " + finding.message())
                     .satisfiesExactlyInAnyOrder(
                             quorum -> assertThat(quorum).startsWith("BLOCKER They use QUORUM (127.11.1."),
-                            transactions ->
-                                    assertThat(transactions).startsWith("WARNING Clients use lightweight transactions"),
+                            transactions -> assertThat(transactions)
+                                    .startsWith(
+                                            "WARNING Clients have used lightweight transactions in the keyspace shop"),
                             simple -> assertThat(simple).startsWith("WARNING It is on SimpleStrategy"));
             assertThat(rig.complete(
                             new FinishTransactionsHandler(rig.links()),
