@@ -120,6 +120,15 @@ class RetireNodesHandlerTest {
     }
 
     @Test
+    void stoppedNodesAreCheckedTogetherHoweverManyThereAre() {
+        byHand = true;
+        there.clear();
+
+        assertThat(advance()).isInstanceOf(Outcome.NeedsOperator.class);
+        assertThat(asked).containsExactly("one+two");
+    }
+
+    @Test
     void nodesThatNobodyNeedsGo() {
         assertThat(advance()).isInstanceOf(Outcome.Done.class);
         assertThat(there).isEmpty();

@@ -21,7 +21,6 @@ import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.plan.model.TwoClusterStep.MirrorTopics;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
-import io.convoy.provision.Provisioner;
 import io.convoy.provision.Provisioners;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ import java.util.Set;
  * A source and a destination. In a drain-out a record must be read before it is deleted; with MirrorMaker it must be in the other
  * cluster. The steps that wait catch up once and then end, so that only the guards stand between a later fault and the deletion.
  */
-final class TwoClusterWorld extends KafkaWorld implements Provisioner {
+final class TwoClusterWorld extends KafkaWorld {
 
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
 
@@ -56,7 +55,7 @@ final class TwoClusterWorld extends KafkaWorld implements Provisioner {
 
     @Override
     public List<DeletionGuard> guards() {
-        Provisioners provisioners = new Provisioners(() -> this);
+        Provisioners provisioners = new Provisioners(() -> new ObservingProvisioner(this::look));
         if (!run.isMirrored()) {
             return List.of(new DrainedClusterGuard(this, provisioners));
         }
@@ -194,28 +193,12 @@ final class TwoClusterWorld extends KafkaWorld implements Provisioner {
     }
 
     /** The inventory's node names end with the broker's id. */
-    @Override
-    public ProvisionState look(NodeOrder order) {
+    private ProvisionState look(NodeOrder order) {
         SimulatedKafka side = side(order.placement().datacenter());
         int broker = Integer.parseInt(order.node().replaceFirst(".*-", ""));
         if (side.up.contains(broker)) {
             return new ProvisionState.Present("");
         }
         return side.down.contains(broker) ? new ProvisionState.Stopped("") : new ProvisionState.Absent();
-    }
-
-    @Override
-    public ProvisionState provide(NodeOrder order) {
-        throw new AssertionError("A guard starts " + order.node());
-    }
-
-    @Override
-    public ProvisionState stop(NodeOrder order) {
-        throw new AssertionError("A guard stops " + order.node());
-    }
-
-    @Override
-    public ProvisionState retire(NodeOrder order) {
-        throw new AssertionError("A guard deletes " + order.node());
     }
 }

@@ -1,0 +1,30 @@
+package io.convoy.kafka.guards;
+
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioner;
+import java.util.function.Function;
+
+/** Reports the state of nodes, and fails the test if a guard tries to change one. */
+record ObservingProvisioner(Function<NodeOrder, ProvisionState> states) implements Provisioner {
+
+    @Override
+    public ProvisionState look(NodeOrder order) {
+        return states.apply(order);
+    }
+
+    @Override
+    public ProvisionState provide(NodeOrder order) {
+        throw new AssertionError("A guard starts " + order.node());
+    }
+
+    @Override
+    public ProvisionState stop(NodeOrder order) {
+        throw new AssertionError("A guard stops " + order.node());
+    }
+
+    @Override
+    public ProvisionState retire(NodeOrder order) {
+        throw new AssertionError("A guard deletes " + order.node());
+    }
+}

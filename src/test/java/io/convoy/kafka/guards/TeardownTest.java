@@ -1,0 +1,112 @@
+package io.convoy.kafka.guards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.convoy.base.StepId;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepDriver;
+import io.convoy.execution.store.JsonNotes;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.model.MovingNodes;
+import io.convoy.kafka.model.PaymentsView;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.provision.ProvisionState;
+import io.convoy.provision.Provisioners;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** When a cluster that cannot be read may be deleted all the same. */
+class TeardownTest {
+
+    private static final Cluster CLUSTER = PaymentsView.cluster();
+    private static final RetireNodes STEP =
+            new RetireNodes("dc_old", "kafka", "4.3.1", MovingNodes.of(CLUSTER).sources());
+    private static final Supplier<Optional<Outcome>> HOLDS = Optional::empty;
+    private static final Supplier<Optional<Outcome>> UNREADABLE = TeardownTest::failToRead;
+
+    private final RunNotes notes = JsonNotes.empty();
+    private ProvisionState nodes = new ProvisionState.Present("");
+    private Instant now = Instant.EPOCH;
+
+    @Test
+    void aProofThatWasStoredBeforeACrashLetsTheDeletionFinish() {
+        assertThat(check(HOLDS)).as("the proof is stored first").isPresent();
+        nodes = new ProvisionState.Stopped("");
+
+        assertThat(check(UNREADABLE)).isEmpty();
+        now = now.plus(Duration.ofDays(1));
+        assertThat(check(UNREADABLE)).isEmpty();
+    }
+
+    @Test
+    void aProofOnWhichTheStepNeverActedExpires() {
+        check(HOLDS);
+        now = now.plus(Duration.ofDays(1));
+        nodes = new ProvisionState.Stopped("");
+
+        assertIsNotDeletedUnread();
+    }
+
+    @Test
+    void neitherRunningNodesNorAFailingProvisionerExcuseAFailedRead() {
+        check(HOLDS);
+        assertThat(check(HOLDS)).isEmpty();
+
+        assertIsNotDeletedUnread();
+        nodes = new ProvisionState.Failed("timeout");
+        assertIsNotDeletedUnread();
+    }
+
+    @Test
+    void anObjectionWithdrawsTheProof() {
+        check(HOLDS);
+        check(HOLDS);
+        assertThat(check(() -> Optional.of(Outcome.waiting("late write", Duration.ZERO))))
+                .isPresent();
+        nodes = new ProvisionState.Stopped("");
+
+        assertIsNotDeletedUnread();
+    }
+
+    @Test
+    void brokersThatNeverFormedAClusterOrAreGoneNeedNoProof() {
+        assertThat(check(false, UNREADABLE)).isEmpty();
+        nodes = new ProvisionState.Absent();
+        assertThat(check(UNREADABLE)).isEmpty();
+    }
+
+    private static Optional<Outcome> failToRead() {
+        throw new UnreachableKafkaException("no answer");
+    }
+
+    private void assertIsNotDeletedUnread() {
+        assertThatThrownBy(() -> check(UNREADABLE)).isInstanceOf(UnreachableKafkaException.class);
+    }
+
+    private Optional<Outcome> check(Supplier<Optional<Outcome>> proof) {
+        return check(true, proof);
+    }
+
+    private Optional<Outcome> check(boolean mayHoldData, Supplier<Optional<Outcome>> proof) {
+        StepContext context = new StepContext(
+                StepDriver.RUN,
+                new StepId("retire"),
+                RunState.Direction.FORWARD,
+                CLUSTER,
+                1,
+                now,
+                now,
+                Optional.empty(),
+                notes);
+        return new Teardown(new Provisioners(() -> new ObservingProvisioner(order -> nodes)))
+                .check(STEP, mayHoldData, context, proof);
+    }
+}
