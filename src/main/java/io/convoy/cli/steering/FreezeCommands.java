@@ -59,11 +59,10 @@ final class FreezeCommands {
             return "No permit is open, and every node refuses drops and truncations.";
         }
         int permits = freeze.path("openPermits").asInt();
-        return "Not enforced yet: "
-                + (permits > 0
-                        ? Counted.of(permits, "permit is", "permits are") + " still open"
-                        : "a node does not answer or has no such guardrail")
-                + ". Convoy keeps trying; repeat this command before you start your work.";
+        return permits > 0
+                ? Counted.of(permits, "permit is", "permits are")
+                        + " still open. Repeat this command until none is, then start your work."
+                : "No permit is open, but a node does not answer or has no guardrail against drops. Convoy keeps trying.";
     }
 
     @Command(name = "unfreeze", description = "End an operator's schema freeze early.", mixinStandardHelpOptions = true)
