@@ -76,7 +76,8 @@ final class Rooms {
             cassandra.marks           model link
             cassandra.verify          model link ring rows marks
             cassandra.clients         model link ring
-            cassandra.nodes           model link ring settings
+            cassandra.nodes           model link ring settings marks
+            cassandra.guards          model link ring planning marks verify
             cassandra.watch           model link ring preflight planning
             kafka.model
             kafka.managed             model

@@ -3,6 +3,7 @@ package io.convoy.cassandra.marks;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.convoy.base.ClusterName;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
@@ -18,8 +19,9 @@ import java.util.Set;
 @ApplicationScoped
 class MarkStore implements PanacheRepositoryBase<MarkRow, MarkRow.Key>, Marks {
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().addModule(new JavaTimeModule()).build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModules(new JavaTimeModule(), new Jdk8Module())
+            .build();
 
     @Override
     @Transactional(TxType.REQUIRES_NEW)

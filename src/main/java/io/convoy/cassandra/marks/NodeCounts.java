@@ -4,6 +4,7 @@ import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.link.JmxNode;
 import io.convoy.cassandra.link.NodeAnswers;
+import io.convoy.cassandra.link.NodeViews;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.inventory.model.Endpoint;
 import java.io.IOException;
@@ -11,7 +12,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -20,10 +24,21 @@ import javax.management.ObjectName;
  * What one node counts that matters to a {@link Mark}.
  *
  * @param abandoned writes that it has not kept for another node, by that one's address
+ * @param writes that it has coordinated, by {@link Mark#writesKey}
+ * @param undelivered hints that it has written minus those that it has delivered
  */
-public record NodeCounts(String hostId, long started, Map<String, Long> abandoned, boolean keepsHints) {
+public record NodeCounts(
+        String hostId,
+        String datacenter,
+        long started,
+        Map<String, Long> abandoned,
+        boolean keepsHints,
+        Map<String, Long> writes,
+        long undelivered) {
 
     private static final ObjectName PROXY = StorageService.bean("org.apache.cassandra.db:type=StorageProxy");
+    private static final ObjectName DELIVERED =
+            StorageService.bean("org.apache.cassandra.metrics:type=HintsService,name=HintsSucceeded");
     private static final String NOT_KEPT = "Hints_not_stored-";
 
     /** Asks all nodes at the same time. */
@@ -32,7 +47,9 @@ public record NodeCounts(String hostId, long started, Map<String, Long> abandone
                 NodeAnswers.ask(nodes, address -> of(link.jmxNode(address), link.cql(address)), threads);
         Map<String, Long> started = new HashMap<>();
         Map<String, Long> abandoned = new HashMap<>();
+        Map<String, Long> writes = new HashMap<>();
         answers.given().values().forEach(node -> {
+            node.writes().forEach((key, count) -> writes.merge(key, count, Long::sum));
             started.put(node.hostId(), node.started());
             node.abandoned().forEach((address, count) -> abandoned.merge(address, count, Long::sum));
         });
@@ -40,25 +57,50 @@ public record NodeCounts(String hostId, long started, Map<String, Long> abandone
                 now,
                 started,
                 abandoned,
-                answers.silent().isEmpty() && answers.given().values().stream().allMatch(NodeCounts::keepsHints));
+                answers.silent().isEmpty() && answers.given().values().stream().allMatch(NodeCounts::keepsHints),
+                Optional.of(writes),
+                Optional.of(answers.given().values().stream()
+                        .collect(Collectors.toMap(NodeCounts::datacenter, NodeCounts::undelivered, Long::sum))));
     }
 
     private static NodeCounts of(JmxNode node, CqlNode views) {
         StorageService service = new StorageService(node);
+        String datacenter = String.valueOf(
+                views.rows("SELECT data_center FROM system.local").get(0).getString("data_center"));
         return new NodeCounts(
                 service.hostId(),
+                datacenter,
                 service.startedAt(),
                 node.ask(NodeCounts::abandoned),
                 node.ask(beans -> Boolean.TRUE.equals(beans.getAttribute(PROXY, "HintedHandoffEnabled")))
-                        && keepsHintsForAll(views));
+                        && countsEveryLostHint(new NodeViews(views).settings()),
+                countWrites(views, datacenter),
+                HintCounters.read(node) - countDelivered(node));
     }
 
-    private static boolean keepsHintsForAll(CqlNode views) {
-        return views
-                .rows("SELECT value FROM system_views.settings WHERE name = 'hinted_handoff_disabled_datacenters'")
-                .stream()
-                .map(row -> row.getString("value"))
-                .allMatch(value -> value == null || value.isEmpty() || value.equals("[]"));
+    /** With any of these settings a node drops hints without counting them. */
+    static boolean countsEveryLostHint(Map<String, Optional<String>> settings) {
+        return Stream.of(
+                        "hinted_handoff_disabled_datacenters",
+                        "max_hints_size_per_host",
+                        "enforce_native_deadline_for_hints")
+                .flatMap(name -> settings.getOrDefault(name, Optional.empty()).stream())
+                .allMatch(value -> value.matches("|null|\\[]|false|0[A-Za-z]*"));
+    }
+
+    /** The meter exists only once the node has loaded its class, which may be at the first delivery. */
+    private static long countDelivered(JmxNode node) {
+        return node.ask(beans ->
+                beans.isRegistered(DELIVERED) ? ((Number) beans.getAttribute(DELIVERED, "Count")).longValue() : 0L);
+    }
+
+    private static Map<String, Long> countWrites(CqlNode node, String datacenter) {
+        return node.rows("SELECT keyspace_name, count FROM system_views.coordinator_write_latency").stream()
+                .filter(row -> row.getLong("count") > 0)
+                .collect(Collectors.toMap(
+                        row -> Mark.writesKey(datacenter, String.valueOf(row.getString("keyspace_name"))),
+                        row -> row.getLong("count"),
+                        Long::sum));
     }
 
     private static Map<String, Long> abandoned(MBeanServerConnection beans) throws IOException, JMException {

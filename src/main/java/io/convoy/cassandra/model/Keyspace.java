@@ -1,6 +1,7 @@
 package io.convoy.cassandra.model;
 
 import io.convoy.plan.model.Replication;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -26,6 +27,17 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
     /** The names of its materialized views. */
     public List<String> views() {
         return tables.stream().filter(Table::view).map(Table::name).sorted().toList();
+    }
+
+    /** Views get their writes in a way of their own, and a hint lives no longer than deletions do. */
+    public boolean mayLoseHints() {
+        return !views().isEmpty() || hasShortLivedHints();
+    }
+
+    /** Tells whether a table's gc_grace_seconds lets its hints expire within a day. */
+    public boolean hasShortLivedHints() {
+        return tables.stream()
+                .anyMatch(table -> table.gcGraceSeconds() < Duration.ofDays(1).toSeconds());
     }
 
     /** Whether Cassandra keeps this keyspace for itself, replicated or not. */

@@ -7,11 +7,11 @@ import io.convoy.cassandra.ring.DatacenterUse;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
+import io.convoy.cassandra.ring.Schema;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -52,8 +52,11 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
             return Outcome.giveUp("The node " + step.address() + " is in datacenter "
                     + stranger.get().datacenter() + ", not in " + step.datacenter() + ": nothing was done");
         }
-        String leaving = firstToLeave(step, context.cluster(), link, ring, node);
-        NodeDeparture.State state = departure.advance(link, leaving, step.force(), memory);
+        boolean isNeeded = !DatacenterUse.describeNeed(context.cluster(), context.notes(), step.datacenter(), node)
+                .isEmpty();
+        String leaving = isNeeded ? step.address() : firstToLeave(step, link, ring);
+        boolean isForced = step.force() || (!isNeeded && wouldBeRefused(step.datacenter(), ring, node));
+        NodeDeparture.State state = departure.advance(link, leaving, isForced, memory);
         if (state.gone() && leaving.equals(step.address())) {
             return Outcome.done(state.words());
         }
@@ -64,16 +67,22 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
      * A node that leaves streams what it has of system_auth to its neighbours, and cannot while one of them is down. Where
      * nothing else is replicated to the datacenter, such a neighbour is on its way out too, and is removed before.
      */
-    private static String firstToLeave(
-            DecommissionNode step, Cluster cluster, ClusterConnections link, Ring ring, CqlNode node) {
-        if (!DatacenterUse.needed(cluster, step.datacenter(), node).isEmpty()) {
-            return step.address();
-        }
+    private static String firstToLeave(DecommissionNode step, ClusterConnections link, Ring ring) {
         GossipView gossip = GossipView.ofAny(ring.addresses(), link);
         return ring.in(step.datacenter()).stream()
                 .map(Peer::address)
                 .filter(address -> !gossip.live().isEmpty() && !gossip.live().contains(address))
                 .findFirst()
                 .orElse(step.address());
+    }
+
+    /**
+     * Cassandra keeps as many nodes as any keyspace has replicas there. That stops the last node, which is not the plan's last one if that
+     * was dead, and it includes keyspaces whose loss an operator has accepted.
+     */
+    private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
+        return Schema.replications(node).values().stream()
+                .anyMatch(replication ->
+                        replication.in(datacenter) >= ring.in(datacenter).size());
     }
 }

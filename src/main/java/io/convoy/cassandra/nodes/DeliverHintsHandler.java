@@ -5,6 +5,7 @@ import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeAnswers;
 import io.convoy.cassandra.link.NodeViews;
+import io.convoy.cassandra.marks.HintCounters;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -31,8 +32,7 @@ import java.util.TreeSet;
 @Singleton
 final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHintsHandler.Quiet> {
 
-    /** A hint reaches the disk, and the list, within ten seconds. */
-    static final Duration LONG_ENOUGH = Duration.ofSeconds(15);
+    static final Duration LONG_ENOUGH = HintCounters.UNTIL_LISTED;
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
 
@@ -66,6 +66,12 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 ring.in(step.datacenter()).stream().map(Peer::address).toList();
         NodeAnswers<Set<String>> hints = NodeAnswers.ask(
                 coordinators, node -> new NodeViews(link.cql(node)).hintsOutside(step.datacenter()), links.threads());
+        // The guard of the next deletion then knows for how long no hint has been written.
+        HintCounters.track(
+                context,
+                step.datacenter(),
+                NodeAnswers.ask(hints.given().keySet(), node -> HintCounters.read(link.jmxNode(node)), links.threads())
+                        .given());
         Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
         List<String> down =
                 ring.addresses().stream().filter(node -> !live.contains(node)).toList();

@@ -60,7 +60,7 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Leavi
         if (members.size() == ring.peers().size()) {
             return Outcome.giveUp(step.datacenter() + " is the only datacenter of the ring: nothing was done");
         }
-        String needed = DatacenterUse.needed(context.cluster(), step.datacenter(), node);
+        String needed = DatacenterUse.describeNeed(context.cluster(), context.notes(), step.datacenter(), node);
         if (!needed.isEmpty()) {
             return Outcome.giveUp(
                     "Datacenter " + step.datacenter() + " cannot leave, keyspaces are replicated to it: " + needed);

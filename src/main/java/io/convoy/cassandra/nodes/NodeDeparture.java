@@ -2,6 +2,7 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.ring.Peer;
@@ -9,6 +10,8 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.StepMemory;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +19,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Brings one node out of the ring: by decommission where it is up, by its host id where it is down. Both go on inside the
@@ -25,6 +30,9 @@ final class NodeDeparture {
 
     // The node has not heard yet that the last one has left: it goes by itself.
     private static final String MOVING = "data is currently moving";
+
+    // A node of 4.1 says this when it is asked again while its decommission runs.
+    private static final String STILL_LEAVING = "still decommissioning";
 
     private final Map<String, Future<Optional<String>>> asked = new ConcurrentHashMap<>();
 
@@ -73,6 +81,12 @@ final class NodeDeparture {
                 && ring.find(address).isEmpty()) {
             return left(address, mode);
         }
+        if (mode.equals(Optional.of("LEAVING"))
+                && ring.find(address)
+                        .filter(peer -> peer.version().startsWith("4."))
+                        .isPresent()) {
+            return resume(address, retry, () -> link.jmx(address).beginDecommission(force));
+        }
         if (mode.isPresent()) {
             return decommission(link.jmx(address), mode.get(), force, retry);
         }
@@ -104,6 +118,21 @@ final class NodeDeparture {
         };
     }
 
+    /** Before 5.0 a node stays LEAVING when its decommission fails. Only asking again tells that from one that still runs. */
+    State resume(String address, boolean retry, Supplier<Future<Optional<String>>> decommission) {
+        if (isUnanswered(address)) {
+            return State.underway(address + " is leaving: " + leaving(address));
+        }
+        return answer(address)
+                .filter(why -> !retry && !isTransient(why))
+                .map(why -> State.failed("Decommission of " + address + " failed: " + why))
+                .orElseGet(() -> begin(address, decommission.get(), "it is leaving, and was asked to continue"));
+    }
+
+    private static boolean isTransient(String objection) {
+        return objection.contains(MOVING) || objection.contains(STILL_LEAVING);
+    }
+
     private State normal(StorageService node, boolean force, boolean retry) {
         String address = node.address();
         if (isUnanswered(address)) {
@@ -121,7 +150,7 @@ final class NodeDeparture {
     }
 
     private State remove(StorageService other, String address, Ring ring) {
-        String status = other.removalStatus();
+        String status = readRemovalStatus(other);
         if (isUnanswered(address) || !status.startsWith("No token removals")) {
             return State.underway(address + " is down and is being removed: " + status);
         }
@@ -136,11 +165,24 @@ final class NodeDeparture {
                 address, other.beginRemoveNode(hostId), "it is down; its removal was started by " + other.address());
     }
 
+    /** Cassandra throws between dropping the removed node's tokens and clearing its record of the removal. */
+    private static String readRemovalStatus(StorageService node) {
+        try {
+            return node.removalStatus();
+        } catch (NodeRefusedException e) {
+            if (Stream.iterate((Throwable) e, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(NoSuchElementException.class::isInstance)) {
+                return "its tokens have just been dropped";
+            }
+            throw e;
+        }
+    }
+
     private State begin(String address, Future<Optional<String>> answer, String words) {
         asked.put(address, answer);
         // Most objections come at once.
         return answer(address, 500)
-                .filter(why -> !why.contains(MOVING))
+                .filter(why -> !isTransient(why))
                 .map(why -> State.failed(address + ": " + words + " and refused: " + why))
                 .orElseGet(() -> State.underway(address + ": " + words));
     }

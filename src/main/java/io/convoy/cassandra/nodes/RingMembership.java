@@ -8,6 +8,7 @@ import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.ring.DatacenterUse;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
+import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
@@ -48,11 +49,11 @@ final class RingMembership implements Membership {
     @Override
     public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         RetireNodes asked = new RetireNodes(step.datacenter(), step.software(), step.version(), nodes);
-        return obstacle(context.cluster(), asked, addresses(step));
+        return obstacle(context.cluster(), context.notes(), asked, addresses(step));
     }
 
     /** @param leaving the addresses of all nodes that are about to go */
-    Optional<Outcome> obstacle(Cluster cluster, RetireNodes step, Set<String> leaving) {
+    Optional<Outcome> obstacle(Cluster cluster, RunNotes notes, RetireNodes step, Set<String> leaving) {
         ClusterConnections link = links.to(cluster);
         Set<String> addresses = addresses(step);
         CqlNode witness = witness(link, leaving);
@@ -63,7 +64,10 @@ final class RingMembership implements Membership {
         return members(Ring.read(witness), step, hostIds).stream()
                 .findFirst()
                 .map(member -> leave(
-                        link, member, step.datacenter(), DatacenterUse.needed(cluster, member.datacenter(), witness)));
+                        link,
+                        member,
+                        step.datacenter(),
+                        DatacenterUse.describeNeed(cluster, notes, member.datacenter(), witness)));
     }
 
     private Outcome leave(ClusterConnections link, Peer member, String planned, String needed) {

@@ -6,17 +6,24 @@ import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.Cql;
+import io.convoy.cassandra.ring.GossipView;
+import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.Schema;
 import io.convoy.cassandra.ring.SchemaAgreement;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.Replication;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Alters how a keyspace is replicated and waits until every node knows. An answer that was lost is looked up, not repeated. */
 @Singleton
@@ -42,34 +49,71 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
         ClusterConnections link = links.to(context.cluster());
         CqlNode node = link.anyCql();
         Optional<Replication> before = Schema.replication(node, step.keyspace());
-        if (before.isEmpty()) {
-            return Outcome.giveUp("There is no keyspace " + step.keyspace() + " any more: plan again");
-        }
         Ring ring = Ring.of(link, node);
-        if (!before.get().equals(step.replication())) {
+        Replication wanted = withoutGoneDatacenters(step.replication(), ring, context.cluster());
+        Optional<String> apart = agreement.disagreement(link, ring);
+        if (apart.isPresent()) {
             // Altering a schema that has come apart makes it worse.
-            Optional<String> apart = agreement.disagreement(link, ring);
-            if (apart.isPresent()) {
-                return Outcome.waiting(
-                        "Keyspace " + step.keyspace() + " is not changed yet: " + apart.get(), LOOK_AGAIN);
-            }
-            return alter(step, before.get(), node);
+            return Outcome.waiting(
+                    "Keyspace " + step.keyspace()
+                            + before.map(now -> " has " + now).orElse(" is not listed") + ", but " + apart.get(),
+                    LOOK_AGAIN);
         }
-        return agreement
-                .disagreement(link, ring)
-                .map(apart -> Outcome.waiting(
-                        "Keyspace " + step.keyspace() + " has " + step.replication() + ", but " + apart, LOOK_AGAIN))
-                .orElseGet(() -> Outcome.done("Keyspace " + step.keyspace() + " is replicated as " + step.replication()
-                        + ", and all nodes that are up agree on the schema"));
+        if (before.isEmpty()) {
+            return Schema.replication(node, step.keyspace()).isEmpty()
+                    ? Outcome.done("Keyspace " + step.keyspace() + " has been dropped, so there is nothing to change")
+                    : Outcome.waiting("Keyspace " + step.keyspace() + " has just appeared", LOOK_AGAIN);
+        }
+        if (before.get().equals(wanted) || before.get().equals(step.replication())) {
+            return Outcome.done("Keyspace " + step.keyspace() + " is replicated as " + before.get()
+                    + ", and all nodes that are up agree on the schema");
+        }
+        return alter(new SetReplication(step.keyspace(), wanted), before.get(), node, () -> listDownNodes(link, ring));
     }
 
-    private static Outcome alter(SetReplication step, Replication before, CqlNode node) {
+    /** Cassandra refuses the name of a datacenter without nodes. A new datacenter stays, so that its absence is not passed over. */
+    static Replication withoutGoneDatacenters(Replication planned, Ring ring, Cluster cluster) {
+        Map<String, Integer> factors = new TreeMap<>(planned.factors());
+        factors.keySet()
+                .removeIf(datacenter -> ring.in(datacenter).isEmpty()
+                        && cluster.target().stream()
+                                .flatMap(target -> target.datacenters().stream())
+                                .noneMatch(coming -> coming.datacenter().name().equals(datacenter)));
+        return planned.isPerDatacenter() && !factors.isEmpty() ? Replication.perDatacenter(factors) : planned;
+    }
+
+    private static List<Peer> listDownNodes(ClusterConnections link, Ring ring) {
+        GossipView gossip = GossipView.ofAny(ring.addresses(), link);
+        return ring.peers().stream()
+                .filter(peer -> gossip.isKnown() && !gossip.live().contains(peer.address()))
+                .toList();
+    }
+
+    /** Convoy does not remove such a node itself: it may hold hints and replicas, and starting it again loses nothing. */
+    private static Outcome askForStoppedNodes(String change, List<Peer> stopped) {
+        return Outcome.NeedsOperator.of(
+                change + " is refused while a node that was shut down is in the ring",
+                stopped.stream()
+                        .map(peer -> "Start " + peer.address() + " of " + peer.datacenter()
+                                + ". If it is gone for good, run 'nodetool removenode " + peer.hostId()
+                                + "' on another node, and never start it again.")
+                        .toList(),
+                Duration.ofSeconds(5));
+    }
+
+    private static Outcome alter(
+            SetReplication step, Replication before, CqlNode node, Supplier<List<Peer>> downNodes) {
         String change = "ALTER KEYSPACE " + step.keyspace() + " from " + before + " to " + step.replication();
         try {
             node.change("ALTER KEYSPACE " + Cql.name(step.keyspace()) + " WITH replication = "
                     + Cql.map(step.replication()));
         } catch (NodeRefusedException e) {
-            return Outcome.retry(change + " was refused: " + e.objection());
+            List<Peer> stopped = downNodes.get().stream()
+                    .filter(peer -> e.objection().contains("not in normal state"))
+                    .toList();
+            return stopped.isEmpty()
+                    ? Outcome.retry(change + " was refused: " + e.objection())
+                    : askForStoppedNodes(change, stopped);
         } catch (UnreachableException e) {
             return Outcome.waiting(change + " got no answer; Convoy checks whether it took effect", LOOK_AGAIN);
         }

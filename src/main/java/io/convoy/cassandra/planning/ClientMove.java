@@ -137,7 +137,7 @@ final class ClientMove {
                         comparison(true),
                         source + " must have every commit of " + target
                                 + " before the clients start there. If they never started on " + target
-                                + ", this undo can be overridden without risk.");
+                                + ", no commit is at risk if you override this undo.");
     }
 
     private Step finishTransactions() {

@@ -68,6 +68,11 @@ public final class Schema {
                 .toList();
     }
 
+    /** Tells whether a replica can miss a write to the keyspace without a hint and without a count; a counter update is never hinted. */
+    public static boolean isPartlyUnhinted(CqlNode node, Keyspace keyspace) {
+        return keyspace.mayLoseHints() || !countersOf(node, keyspace.name()).isEmpty();
+    }
+
     /** How each of them is replicated. */
     public static Map<String, Replication> replications(CqlNode node) {
         Map<String, Replication> replicated = new HashMap<>(allReplications(node));

@@ -5,11 +5,13 @@ import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.model.CassandraVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -49,7 +51,31 @@ record TableShape(
                 .toList();
         return columns.isEmpty()
                 ? Optional.empty()
-                : Optional.of(of(keyspace + "." + table, columns, CassandraVersion.parse(version)));
+                : Optional.of(of(
+                        keyspace + "." + table,
+                        isStaticCompact(node, keyspace, table) ? listDeclared(columns) : columns,
+                        CassandraVersion.parse(version)));
+    }
+
+    /** Tells whether the table has COMPACT STORAGE and no clustering column. */
+    private static boolean isStaticCompact(CqlNode node, String keyspace, String table) {
+        return node
+                .rows(
+                        "SELECT flags FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+                        keyspace,
+                        table)
+                .stream()
+                .map(row -> Objects.requireNonNull(row.getSet("flags", String.class)))
+                .anyMatch(flags -> Collections.disjoint(flags, Set.of("compound", "dense", "super")));
+    }
+
+    /** The schema lists the declared columns of such a table as static, beside a clustering and a value column that CQL hides. */
+    private static List<ColumnKind> listDeclared(List<ColumnKind> columns) {
+        return columns.stream()
+                .filter(column -> column.is("partition_key") || column.is("static"))
+                .map(column ->
+                        column.is("static") ? new ColumnKind(column.name(), "regular", column.type(), false) : column)
+                .toList();
     }
 
     private static String position(Row row) {

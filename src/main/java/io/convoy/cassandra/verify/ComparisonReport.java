@@ -1,6 +1,7 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.rows.StretchProgress;
+import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
@@ -51,7 +52,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         List<String> restless = told(StretchProgress::restless);
         if (!restless.isEmpty() && waived.isEmpty()) {
             return new Outcome.Blocked(
-                    "These rows change so often that nobody can say whether they are equal: "
+                    "These rows change too often to tell whether they are equal: "
                             + String.join("; ", restless) + ". Convoy keeps comparing them. Pause their writers for a"
                             + " moment, or accept that they are not compared: " + ask,
                     WHEN_NODES_ARE_DOWN);
@@ -66,6 +67,24 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         restless.forEach(rows -> evidence.add(
                 "Not compared, because they change all the time: " + rows + ". Accepted: " + waived.orElse("")));
         return new Outcome.Done(evidence);
+    }
+
+    /** Lists the tables that an operator may waive; none while rows are known to differ or trees have failed. */
+    List<StepObjection> listUncomparableTables() {
+        if (!failures.isEmpty() || !told(StretchProgress::different).isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> reasons = new TreeMap<>();
+        memory.open().forEach((part, progress) -> {
+            if (progress.isUnreadable()) {
+                reasons.put(part.qualifiedTable(), "It cannot be read: " + progress.trouble());
+            } else if (!progress.restless().isEmpty()) {
+                reasons.putIfAbsent(part.qualifiedTable(), "Some of its rows change too often to be compared");
+            }
+        });
+        return reasons.entrySet().stream()
+                .map(table -> StepObjection.waivable("table", table.getKey(), table.getValue()))
+                .toList();
     }
 
     /** What cannot be read while nodes are down is read when they are back. */
@@ -109,7 +128,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
     private List<String> told(Function<StretchProgress, List<String>> rows) {
         Map<String, List<String>> byTable = memory.open().entrySet().stream()
                 .collect(Collectors.groupingBy(
-                        part -> part.getKey().keyspace() + "." + part.getKey().table(),
+                        part -> part.getKey().qualifiedTable(),
                         TreeMap::new,
                         Collectors.flatMapping(part -> rows.apply(part.getValue()).stream(), Collectors.toList())));
         return byTable.entrySet().stream()
@@ -141,12 +160,15 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString())
                 .orElse("");
         if (choice.nodes().isPresent() && parts == 0) {
-            return "No replica of " + keyspace + " can have missed a write since the comparison of " + since
-                    + ": no node was restarted, and each kept what others missed";
+            return "The Merkle trees of " + keyspace + " were not compared again: since " + since
+                    + " no node was restarted or has counted a lost hint. This assumes that hints were not truncated, paused or switched off in between"
+                    + (rows.stretches() == 0
+                            ? ""
+                            : ". Its counters were read again: " + rows.rows() + " rows are equal");
         }
         String where = choice.nodes()
                 .map(nodes -> " where " + String.join(", ", new TreeSet<>(nodes))
-                        + " have a replica; no other node can have missed a write since the comparison of " + since)
+                        + " have a replica; no hint for another node was counted as lost since " + since)
                 .orElse("");
         return evidence(keyspace, where, rows)
                 + choice.certainty(parts).map(words -> ". " + words).orElse("");

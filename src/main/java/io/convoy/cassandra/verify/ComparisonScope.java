@@ -23,7 +23,10 @@ record ComparisonScope(Mark begun, Optional<Instant> since, Set<String> lacking,
     static ComparisonScope of(Mark now, Optional<Mark> before, Set<String> whole) {
         Optional<Set<String>> lacking = before.flatMap(now::lackingSince);
         return new ComparisonScope(
-                now, lacking.flatMap(nodes -> before.map(Mark::at)), lacking.orElse(Set.of()), whole);
+                lacking.flatMap(nodes -> before).map(now::keepingUndeliveredOf).orElse(now),
+                lacking.flatMap(nodes -> before.map(Mark::at)),
+                lacking.orElse(Set.of()),
+                whole);
     }
 
     /** The nodes whose parts of a keyspace are compared; empty where all are. */

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -133,6 +134,30 @@ final class DatacenterComparison {
         }
     }
 
+    /** Cassandra neither hints nor counts a missed counter update, so counters are read even where the marks let the trees be skipped. */
+    void openUnhintedCounters() {
+        List<Stretch> wholeRing =
+                Stretch.of(List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
+        for (Keyspace keyspace : keyspaces()) {
+            if (choice(keyspace).nodes().isPresent()) {
+                Schema.countersOf(look.node(), keyspace.name())
+                        .forEach(table -> wholeRing.forEach(stretch ->
+                                open.put(new TablePart(keyspace.name(), table, stretch), StretchProgress.notBegun())));
+            }
+        }
+    }
+
+    /** Reads no rows of the tables, given as {@code keyspace.table}, that match. */
+    void leaveOut(Predicate<String> isWaived) {
+        open.keySet().stream()
+                .map(TablePart::qualifiedTable)
+                .distinct()
+                .filter(isWaived)
+                .toList()
+                .forEach(table ->
+                        open.keySet().removeIf(part -> part.qualifiedTable().equals(table)));
+    }
+
     void compareTrees(Allowance allowance) {
         keyspaces().forEach(keyspace -> failures.addAll(ofOneSide(keyspace, datacenters())));
         Map<String, RepairLedger> ledgers = keyspaces().stream()
@@ -200,8 +225,7 @@ final class DatacenterComparison {
     private void compare(TablePart part, Map<String, Optional<RowComparison>> tables, long deadlineNanos) {
         Optional<Keyspace> keyspace = look.keyspace(part.keyspace());
         Optional<RowComparison> table = keyspace.flatMap(present -> tables.computeIfAbsent(
-                part.keyspace() + "." + part.table(),
-                ignored -> RowComparison.of(look.node(), part.keyspace(), part.table())));
+                part.qualifiedTable(), ignored -> RowComparison.of(look.node(), part.keyspace(), part.table())));
         if (table.isEmpty()) {
             if (look.knowsAll()) {
                 // It has been dropped.

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What a preview repair says at its end. Pure.
@@ -47,13 +46,12 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
      * The tables of which rows are to be compared, each with the ranges where; no ranges where it is all that was previewed.
      *
      * @param tables all that the keyspace has
-     * @param counters those with counters: Cassandra leaves them out when it calls data in sync
+     * @param counters those with counters: a preview leaves them out, whatever it says of the other tables
      */
     Map<String, List<TokenRange>> toRead(List<String> tables, List<String> counters) {
-        if (!inSync && !different.isEmpty()) {
-            return different;
-        }
-        return (inSync ? counters : tables).stream().collect(Collectors.toMap(table -> table, table -> List.of()));
+        Map<String, List<TokenRange>> read = new TreeMap<>(inSync ? Map.of() : different);
+        (inSync || !different.isEmpty() ? counters : tables).forEach(table -> read.put(table, List.of()));
+        return read;
     }
 
     /** Cassandra lists the first thirty. */

@@ -1,6 +1,8 @@
 package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.marks.NodeCounts;
+import io.convoy.cassandra.marks.RepairMark;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
@@ -9,6 +11,7 @@ import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Counted;
 import io.convoy.plan.model.CassandraStep.RepairKeyspace;
+import io.convoy.plan.model.Replication;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -56,9 +59,20 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                         || keyspace.get().replication().in(datacenter) > 0)
                 .toList();
         RepairLedger ledger = look.ledger(keyspace.get(), datacenters, look.nodes(datacenters), memory.known());
+        boolean isMarked =
+                tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
+        if (isMarked && memory.known().isEmpty()) {
+            RepairMark.begin(
+                    context.notes(),
+                    step.keyspace(),
+                    NodeCounts.mark(look.link(), look.ring().addresses(), context.now(), links.threads()));
+        }
         new RepairExecution(look.link(), links.threads(), RepairCommand.Kind.REPAIR, Set.copyOf(datacenters), tables)
                 .advance(List.of(ledger), look.live(), Integer.MAX_VALUE);
         memory.keep(ledger.memory());
+        if (isMarked && ledger.isComplete()) {
+            RepairMark.complete(context.notes(), step.keyspace());
+        }
         return outcome(step, ledger, look.live(), memory);
     }
 

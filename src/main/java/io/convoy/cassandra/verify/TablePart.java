@@ -11,6 +11,10 @@ record TablePart(String keyspace, String table, Stretch stretch) implements Comp
         return new TablePart(parts[0], parts[1], new Stretch(Long.parseLong(parts[2]), Long.parseLong(parts[3])));
     }
 
+    String qualifiedTable() {
+        return keyspace + "." + table;
+    }
+
     @Override
     public int compareTo(TablePart other) {
         return toString().compareTo(other.toString());

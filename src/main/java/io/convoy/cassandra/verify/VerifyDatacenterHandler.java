@@ -6,6 +6,8 @@ import io.convoy.cassandra.marks.Marks;
 import io.convoy.cassandra.marks.NodeCounts;
 import io.convoy.cassandra.model.Allowance;
 import io.convoy.cassandra.model.Keyspace;
+import io.convoy.cassandra.ring.Schema;
+import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
@@ -13,8 +15,11 @@ import io.convoy.execution.run.StepMemory;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Proves that two datacenters hold the same data, without streaming any.
@@ -32,7 +37,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
 
     private static final Duration BUDGET = Duration.ofSeconds(3);
 
-    private static final Duration SHORTEST_GRACE = Duration.ofDays(1);
+    private static final Duration TRY_AGAIN = Duration.ofSeconds(5);
 
     private final CassandraConnections links;
     private final Marks marks;
@@ -64,39 +69,83 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 known.scope().isPresent() ? known : known.within(scope(step, context, look)),
                 context.now(),
                 links.threads());
+        if (known.scope().isEmpty() && !isStandstill(step)) {
+            comparison.openUnhintedCounters();
+        }
         comparison.compareTrees(allowance);
+        comparison.leaveOut(table -> isWaived(context, table));
         memory.keep(comparison.memory());
         long deadline = System.nanoTime() + BUDGET.toNanos();
         comparison.compareRows(allowance, deadline);
         memory.keep(comparison.memory());
-        Outcome outcome = new ComparisonReport(
-                        step,
-                        comparison.keyspaces().stream().map(Keyspace::name).toList(),
-                        comparison.memory(),
-                        comparison.failures())
-                .outcome(
-                        comparison.isComplete(),
-                        isBusy(comparison, deadline, allowance),
-                        context.confirmation(),
-                        "./convoy answer " + context.cluster().name() + " " + context.step());
-        if (outcome instanceof Outcome.Failed) {
+        ComparisonReport report = new ComparisonReport(
+                step,
+                comparison.keyspaces().stream().map(Keyspace::name).toList(),
+                comparison.memory(),
+                comparison.failures());
+        Outcome outcome = report.outcome(
+                comparison.isComplete(),
+                isBusy(comparison, deadline, allowance),
+                context.confirmation(),
+                "./convoy answer " + context.cluster().name() + " " + context.step());
+        if (outcome instanceof Outcome.Done done) {
+            keepMark(step, context, look, comparison);
+            return new Outcome.Done(Stream.concat(done.evidence().stream(), describeWaivedTables(context, comparison))
+                    .toList());
+        }
+        Optional<Outcome> objection =
+                outcome instanceof Outcome.Waiting ? Optional.empty() : offerWaivers(context, outcome, report);
+        if (objection.isEmpty() && outcome instanceof Outcome.Failed) {
             memory.keep(comparison.memory().triedAnew());
         }
-        if (outcome instanceof Outcome.Done && comparison.memory().open().isEmpty()) {
-            comparison
-                    .memory()
-                    .scope()
-                    .ifPresent(scope -> marks.keep(
-                            context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), scope.begun()));
+        return objection.orElse(outcome);
+    }
+
+    private static Optional<Outcome> offerWaivers(StepContext context, Outcome outcome, ComparisonReport report) {
+        String summary = outcome instanceof Outcome.Blocked blocked
+                ? blocked.reason()
+                : "Some tables cannot be compared. Convoy keeps trying to read them";
+        return StepObjections.raise(context, summary, report.listUncomparableTables(), TRY_AGAIN);
+    }
+
+    private static boolean isWaived(StepContext context, String table) {
+        return StepObjections.isWaived(context, "table:" + table);
+    }
+
+    private static Stream<String> describeWaivedTables(StepContext context, DatacenterComparison comparison) {
+        return comparison.keyspaces().stream()
+                .flatMap(keyspace -> ClusterLook.tables(keyspace).map(table -> keyspace.name() + "." + table))
+                .filter(table -> isWaived(context, table))
+                .map(table -> "Table " + table + " is waived: the statements above do not cover it");
+    }
+
+    /** Rows that were accepted as restless get another chance in the second comparison, but not in every later one. */
+    private void keepMark(
+            VerifyDatacenter step, StepContext context, ClusterLook look, DatacenterComparison comparison) {
+        if (!comparison.memory().open().isEmpty() && !step.again().orElse(false)) {
+            return;
         }
-        return outcome;
+        Set<String> compared = new HashSet<>(step.keyspaces());
+        if (isStandstill(step)) {
+            comparison.keyspaces().stream()
+                    .filter(keyspace -> Schema.isPartlyUnhinted(look.node(), keyspace))
+                    .forEach(keyspace -> compared.remove(keyspace.name()));
+        }
+        comparison
+                .memory()
+                .scope()
+                .ifPresent(scope -> marks.keep(context.cluster().name(), step.datacenter(), compared, scope.begun()));
+    }
+
+    private static boolean isStandstill(VerifyDatacenter step) {
+        return step.standstill().orElse(false);
     }
 
     /** Where every write that a node missed was kept for it, what was equal before is equal now. */
     private ComparisonScope scope(VerifyDatacenter step, StepContext context, ClusterLook look) {
         Mark now = NodeCounts.mark(look.link(), look.ring().addresses(), context.now(), links.threads());
-        Set<String> forgotten = look.keyspaces().values().stream()
-                .filter(VerifyDatacenterHandler::maybeForgotten)
+        Set<String> unhinted = look.keyspaces().values().stream()
+                .filter(isStandstill(step) ? Keyspace::hasShortLivedHints : Keyspace::mayLoseHints)
                 .map(Keyspace::name)
                 .collect(Collectors.toSet());
         return ComparisonScope.of(
@@ -105,13 +154,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                         .filter(again -> again)
                         .flatMap(again ->
                                 marks.of(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))),
-                forgotten);
-    }
-
-    /** Views get their writes in a way of their own, and a hint lives no longer than deletions do. */
-    private static boolean maybeForgotten(Keyspace keyspace) {
-        return !keyspace.views().isEmpty()
-                || keyspace.tables().stream().anyMatch(table -> table.gcGraceSeconds() < SHORTEST_GRACE.toSeconds());
+                unhinted);
     }
 
     /** While clients wait, they are served between two looks. */

@@ -26,6 +26,14 @@ public final class UnrepeatedChecks {
                     "Writes that nodes with unchecked settings in " + verify.datacenter()
                             + " refuse or do not make durable"));
         }
+        if (step instanceof CassandraStep.VerifyDatacenter verify
+                && verify.standstill().orElse(false)) {
+            return Optional.of(StepObjection.loss(
+                    "commits",
+                    verify.datacenter(),
+                    "Lightweight transactions that only one of " + verify.source() + " and " + verify.datacenter()
+                            + " has, and that a client then overwrites in the other"));
+        }
         return Optional.empty();
     }
 

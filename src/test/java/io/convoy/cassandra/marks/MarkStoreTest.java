@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,13 @@ class MarkStoreTest {
     @Test
     void theOldestMarkOfAllKeyspacesCounts() {
         Mark early = new Mark(NOON, Map.of("a", 1L), Map.of("10.0.0.1", 2L), true);
-        Mark late = new Mark(NOON.plusSeconds(60), Map.of("a", 1L), Map.of(), true);
+        Mark late = new Mark(
+                NOON.plusSeconds(60),
+                Map.of("a", 1L),
+                Map.of(),
+                true,
+                Optional.of(Map.of("old/shop", 7L)),
+                Optional.of(Map.of("old", 2L)));
 
         marks.keep(CLUSTER, "new", Set.of("shop", "billing"), late);
         marks.keep(CLUSTER, "new", Set.of("shop"), early);

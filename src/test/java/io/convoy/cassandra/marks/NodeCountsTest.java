@@ -2,6 +2,8 @@ package io.convoy.cassandra.marks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,5 +17,18 @@ class NodeCountsTest {
     })
     void aNodesAddressStandsInTheNameOfItsCounter(String metric, String address) {
         assertThat(NodeCounts.address(metric)).isEqualTo(address);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max_hints_size_per_host,0B,true",
+        "max_hints_size_per_host,10GiB,false",
+        "enforce_native_deadline_for_hints,false,true",
+        "enforce_native_deadline_for_hints,true,false",
+        "hinted_handoff_disabled_datacenters,[dc_new],false"
+    })
+    void someSettingsDropHintsWithoutCountingThem(String name, String value, boolean counts) {
+        assertThat(NodeCounts.countsEveryLostHint(Map.of(name, Optional.of(value))))
+                .isEqualTo(counts);
     }
 }

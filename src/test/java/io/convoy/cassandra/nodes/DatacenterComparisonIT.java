@@ -3,6 +3,8 @@ package io.convoy.cassandra.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.convoy.cassandra.guards.FastClock;
+import io.convoy.cassandra.guards.GuardScenarios;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.marks.HeldMarks;
 import io.convoy.cassandra.preflight.MoveRig;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Two real datacenters of one node each are compared while a client writes into them without a pause. */
+/** Two real datacenters of one node each are compared while a client writes into them without a pause; then the guards are tried on them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 class DatacenterComparisonIT {
@@ -163,7 +165,7 @@ class DatacenterComparisonIT {
         assertThat(rig.complete(handler(), again))
                 .singleElement()
                 .asString()
-                .startsWith("No replica of system_auth can have missed a write since the comparison of ");
+                .startsWith("The Merkle trees of system_auth were not compared again");
 
         TestJmx.set(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", false);
         assertThat(rig.complete(handler(), again))
@@ -179,9 +181,49 @@ class DatacenterComparisonIT {
         session.execute("UPDATE busy.sums SET hits = hits + 1 WHERE id = 27 AND day = 1");
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
 
-        assertThat(rig.until(handler(), COMPARISON, DatacenterComparisonIT::isOver))
+        assertThat(rig.until(new FastClock().drive(handler()), COMPARISON, DatacenterComparisonIT::isOver))
                 .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                         .contains("1 row of busy.sums, with the key 0x0000001b/00000001 (hits"));
+    }
+
+    @Test
+    @Order(5)
+    void aKeyspaceWhoseComparisonStillHoldsIsWithdrawnWithoutAnotherOne() {
+        guards().withdrawAnUnchangedKeyspace();
+    }
+
+    @Test
+    @Order(5)
+    void aMissedCounterUpdateStopsTheWithdrawalUntilItsTableIsWaived() {
+        guards().missACounterUpdateAfterTheComparison();
+    }
+
+    @Test
+    @Order(5)
+    void aKeyspaceThatNoStepMovesStopsThePointOfNoReturnAndTheDecommission() {
+        guards().createAKeyspaceThatNoStepMoves();
+    }
+
+    @Test
+    @Order(5)
+    void aKeyspaceIsRepairedBeforeItLeavesSimpleStrategy() {
+        guards().leaveSimpleStrategyWithoutARepair();
+    }
+
+    @Test
+    @Order(6)
+    void aHintWhoseDeliveryIsPausedStopsARollbackUntilItArrives() {
+        guards().pauseTheDeliveryOfAHint();
+    }
+
+    @Test
+    @Order(7)
+    void aRollbackKeepsTheNewReplicasUntilTheOldOnesHaveEveryWrite() {
+        guards().rollBackAfterTheOldNodeMissedWrites();
+    }
+
+    private static GuardScenarios guards() {
+        return new GuardScenarios(rig, source, target, new SetReplicationHandler(rig.links()));
     }
 
     private static boolean isOver(Outcome outcome) {

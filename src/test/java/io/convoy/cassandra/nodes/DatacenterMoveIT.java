@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.base.RunId;
 import io.convoy.cassandra.clients.ClientProofs;
+import io.convoy.cassandra.guards.FastClock;
 import io.convoy.cassandra.leases.HeldLeases;
 import io.convoy.cassandra.leases.LimitsOfNodes;
 import io.convoy.cassandra.leases.SendingPace;
@@ -48,6 +49,7 @@ import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
+import io.convoy.execution.store.JsonNotes;
 import io.convoy.hooks.freeze.NodeGuard;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.cassandraclients.ClientRoute;
@@ -200,6 +202,7 @@ class DatacenterMoveIT {
         Optional<Outcome> obstacle = new RingMembership(rig.links())
                 .obstacle(
                         rig.cluster(),
+                        JsonNotes.empty(),
                         new RetireNodes("us-east-1", "cassandra", "5.0.9", List.of(node)),
                         Set.of(source.addresses().get(2)));
 
@@ -210,7 +213,7 @@ class DatacenterMoveIT {
     @Test
     @Order(0)
     void aDatacenterHasDeliveredItsHintsWhenNoneWasSeenForAWhile() {
-        assertThat(rig.complete(new DeliverHintsHandler(rig.links()), new DeliverHints(OLD)))
+        assertThat(rig.complete(new FastClock().drive(new DeliverHintsHandler(rig.links())), new DeliverHints(OLD)))
                 .singleElement()
                 .asString()
                 .contains("no hint for another node was left");
@@ -412,7 +415,7 @@ class DatacenterMoveIT {
         replicate("stale", Map.of(OLD, 3, NEW, 3));
 
         Outcome outcome = rig.until(
-                verifyHandler(),
+                new FastClock().drive(verifyHandler()),
                 new VerifyDatacenter(NEW, OLD, List.of("stale")),
                 end -> !(end instanceof Outcome.Waiting));
 
@@ -695,9 +698,12 @@ class DatacenterMoveIT {
         LabNode stopped = target.nodes().get(2);
         stopped.stop();
 
-        rig.complete(
-                new DecommissionNodeHandler(rig.links()),
-                new DecommissionNode(target.addresses().get(0), NEW, false));
+        // The plan's last node is dead and is removed first, so the second one is the last and needs force.
+        for (String address : target.addresses()) {
+            rig.complete(
+                    new DecommissionNodeHandler(rig.links()),
+                    new DecommissionNode(address, NEW, address.equals(stopped.address())));
+        }
         rig.complete(new LeaveDatacenterHandler(rig.links()), new LeaveDatacenter(NEW));
         replicate("system_auth", Map.of(OLD, 3));
         rig.complete(new DropSuperuserHandler(rig.links()), new DropSuperuser(MoveRig.OWN_ROLE));

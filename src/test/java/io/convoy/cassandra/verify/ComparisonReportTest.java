@@ -6,6 +6,7 @@ import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.rows.Stretch;
 import io.convoy.cassandra.rows.StretchProgress;
 import io.convoy.cassandra.rows.TestProgress;
+import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.plan.model.Replication;
@@ -66,6 +67,9 @@ class ComparisonReportTest {
 
         assertThat(report(down).outcome(true, false, Optional.empty(), "")).isInstanceOf(Outcome.Waiting.class);
         assertThat(outcome(unreadable, Optional.empty())).isInstanceOf(Outcome.Failed.class);
+        assertThat(report(down).listUncomparableTables())
+                .extracting(StepObjection::name)
+                .containsExactly("table:shop.orders");
     }
 
     @Test

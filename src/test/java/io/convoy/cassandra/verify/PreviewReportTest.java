@@ -48,6 +48,6 @@ class PreviewReportTest {
                 .containsOnlyKeys("orders", "clicks");
         assertThat(PreviewReport.of("shop.orders - 1 ranges, 1 sstables, 1KiB bytes")
                         .toRead(tables, counters))
-                .containsOnlyKeys("orders");
+                .containsOnlyKeys("orders", "clicks");
     }
 }

@@ -140,6 +140,7 @@ public final class ModelRun {
         }
         Step step = current.get();
         Position position = new Position(world.plan(), at.step(), at.direction());
+        world.observe(position);
         if (polls < 3 && random.nextInt(world.plan().steps().size()) < faults) {
             history.add("fault: " + world.injectFault(random, position));
         }

@@ -41,4 +41,7 @@ public interface ModelWorld {
     default boolean canBeSkipped(Step step) {
         return false;
     }
+
+    /** Is told of each position that the run reaches, as the run's stored attempts would show it. */
+    default void observe(Position position) {}
 }

@@ -2,11 +2,7 @@ package io.convoy.kubernetes.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.planning.AddDatacenterPlan;
 import io.convoy.cassandra.ring.WrittenTopology;
-import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.TestSides;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.form.PlanMarkdown;
@@ -27,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +36,7 @@ class K8ssandraPlanTest {
 
     private static final Path FOLDER = Path.of("changeplans", "k8ssandra");
 
-    private static final ChangePlan PLAN = planned();
+    private static final ChangePlan PLAN = TestK8ssandraPlans.plan(WrittenTopology.read("demo-topology.yaml"));
 
     @BeforeAll
     static void writeAnewWhenAsked() throws IOException {
@@ -50,18 +45,6 @@ class K8ssandraPlanTest {
             Files.writeString(FOLDER.resolve("orders.yaml"), PlanForm.yaml(PLAN));
             Files.writeString(FOLDER.resolve("orders.md"), PlanMarkdown.of(PLAN));
         }
-    }
-
-    private static ChangePlan planned() {
-        Cluster orders = TestSides.orders();
-        KubernetesView view = new KubernetesSurvey(new TestSides()).look(orders);
-        KubernetesMove move = new KubernetesMove(orders, Optional.of(view), Resource.EMPTY);
-        return new AddDatacenterPlan(TestClusters.POLICY)
-                .of(
-                        "k8ssandra",
-                        orders,
-                        Optional.of(WrittenTopology.read("demo-topology.yaml")),
-                        KubernetesPhases.of(move));
     }
 
     @Test

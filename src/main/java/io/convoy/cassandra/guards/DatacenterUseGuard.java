@@ -1,0 +1,149 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.cassandra.ring.DatacenterUse;
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.plan.model.KubernetesStep.RetireCluster;
+import io.convoy.plan.model.Replication;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Lets no node leave or be deleted while a keyspace has replicas in its datacenter, for example one that was created during the run.
+ * The point of no return is guarded in the same way, against keyspaces that no later step takes out of the old datacenter.
+ */
+@Singleton
+final class DatacenterUseGuard implements DeletionGuard {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    private final ClusterProofs proofs;
+
+    DatacenterUseGuard(ClusterProofs proofs) {
+        this.proofs = proofs;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        List<String> leaving = listLeaving(step, position.plan());
+        return leaving.isEmpty()
+                ? Optional.empty()
+                : Optional.of(DatacenterUse.datacenterLoss(String.join("+", leaving)));
+    }
+
+    private static List<String> listLeaving(Step step, ChangePlan plan) {
+        if (step instanceof DecommissionNode decommission) {
+            return List.of(decommission.datacenter());
+        }
+        if (step instanceof LeaveDatacenter leave) {
+            return List.of(leave.datacenter());
+        }
+        if (step instanceof RetireNodes retire) {
+            // Other engines retire nodes too.
+            return PlanQueries.listNewDatacenters(plan).isEmpty() ? List.of() : List.of(retire.datacenter());
+        }
+        if (step instanceof DeleteCluster) {
+            return PlanQueries.listNewDatacenters(plan);
+        }
+        return step instanceof PointOfNoReturn || step instanceof RetireCluster || step instanceof ClearCluster
+                ? PlanQueries.listRetiredDatacenters(plan)
+                : List.of();
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
+        List<String> leaving = listLeaving(step, position.plan()).stream()
+                .filter(placement::hasNodes)
+                .toList();
+        if (leaving.isEmpty()) {
+            return Optional.empty();
+        }
+        List<StepObjection> losses = new ArrayList<>();
+        for (String datacenter : leaving) {
+            listNeeding(placement, datacenter, context.cluster())
+                    .filter(keyspace -> !(step instanceof PointOfNoReturn
+                            && isMovedLater(keyspace, datacenter, placement, position)))
+                    .filter(keyspace -> !DatacenterUse.isAccepted(context.notes(), keyspace, datacenter))
+                    .forEach(keyspace -> losses.add(DatacenterUse.keyspaceLoss(
+                            keyspace,
+                            datacenter,
+                            "The rows that only " + datacenter + " holds. The keyspace is replicated as "
+                                    + placement.keyspaces().get(keyspace) + ".")));
+        }
+        if (!(step instanceof PointOfNoReturn)) {
+            leaving.forEach(datacenter -> context.notes()
+                    .measure("replication/" + datacenter, measure(placement, datacenter, context.now())));
+        }
+        return StepObjections.raise(
+                context,
+                "Keyspaces still have replicas in " + String.join(", ", leaving)
+                        + ", and no step moves them. Give each of them NetworkTopologyStrategy with replicas in a datacenter that stays, run 'nodetool repair --full KEYSPACE' on its nodes, then remove the leaving datacenter from the replication. Or drop the keyspace",
+                losses,
+                POLL_INTERVAL);
+    }
+
+    /** SimpleStrategy places replicas on the nodes of every datacenter. */
+    private static Stream<String> listNeeding(ClusterProofs.Placement placement, String datacenter, Cluster cluster) {
+        Stream<String> anywhere = placement.keyspaces().entrySet().stream()
+                .filter(keyspace -> !keyspace.getValue().isPerDatacenter()
+                        && !keyspace.getValue().strategy().equals(Replication.LOCAL))
+                .map(Map.Entry::getKey)
+                .filter(keyspace -> !keyspace.startsWith("system_"));
+        return Stream.concat(
+                        DatacenterUse.listNeeding(placement.keyspaces(), datacenter, cluster.movesToKubernetes())
+                                .stream(),
+                        anywhere)
+                .sorted();
+    }
+
+    private static boolean isMovedLater(
+            String keyspace, String datacenter, ClusterProofs.Placement placement, Position position) {
+        return PlanQueries.findFrom(position.plan(), position.step(), SetReplication.class)
+                .filter(change -> change.keyspace().equals(keyspace)
+                        && change.replication().in(datacenter) == 0)
+                .anyMatch(change -> change.replication().factors().entrySet().stream()
+                        .allMatch(staying -> placement.countReplicas(keyspace, staying.getKey()) >= staying.getValue()
+                                || !placement.hasNodes(staying.getKey())));
+    }
+
+    private static Measurement measure(ClusterProofs.Placement placement, String datacenter, Instant now) {
+        return new Measurement(
+                "Replication before the nodes of " + datacenter + " left",
+                now,
+                "Convoy read system_schema.keyspaces from one node before each node left; this is the last reading.",
+                List.of("keyspace", "replication", "replicas in " + datacenter),
+                new TreeMap<>(placement.keyspaces())
+                        .entrySet().stream()
+                                .map(keyspace -> List.of(
+                                        keyspace.getKey(),
+                                        keyspace.getValue().toString(),
+                                        String.valueOf(keyspace.getValue().in(datacenter))))
+                                .toList(),
+                List.of(
+                        "A keyspace that was created while a node was already leaving is seen only at the next poll.",
+                        "Keyspaces that an operator moved by hand were not compared."));
+    }
+}

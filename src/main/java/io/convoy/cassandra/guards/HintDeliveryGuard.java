@@ -1,0 +1,119 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.base.DurationWords;
+import io.convoy.cassandra.marks.HintCounters;
+import io.convoy.cassandra.ring.Peer;
+import io.convoy.cassandra.ring.Ring;
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.Step;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Lets a datacenter give up replicas only when its nodes hold no hint for another datacenter. A hint stands for a write that the
+ * staying side lacks, although the marks call the last comparison valid.
+ *
+ * <p>Guards run in the order of their names, so hints are delivered before {@link ReplicaComparisonGuard} compares.
+ */
+@Singleton
+final class HintDeliveryGuard implements DeletionGuard {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+
+    private final ClusterProofs proofs;
+
+    HintDeliveryGuard(ClusterProofs proofs) {
+        this.proofs = proofs;
+    }
+
+    @Override
+    public Optional<StepObjection> findRisk(Step step, Position position) {
+        String leaving = ReplicaRemoval.joinNames(ReplicaRemoval.listPlanned(step, position), ReplicaRemoval::leaving);
+        return leaving.isEmpty()
+                ? Optional.empty()
+                : Optional.of(StepObjection.loss(
+                        "hints",
+                        leaving,
+                        "Writes that nodes of " + leaving + " still hold as hints for another datacenter."));
+    }
+
+    @Override
+    public Optional<Outcome> check(Step step, Position position, StepContext context) {
+        List<String> leaving = ReplicaRemoval.listPending(step, position, context, proofs).stream()
+                .map(ReplicaRemoval::leaving)
+                .distinct()
+                .toList();
+        if (leaving.isEmpty()) {
+            return Optional.empty();
+        }
+        Ring ring = proofs.readPlacement(context.cluster()).ring();
+        // ReplicaComparisonGuard objects to the nodes that are down.
+        List<String> down = proofs.listDownNodes(context.cluster(), ring).stream()
+                .map(Peer::address)
+                .toList();
+        return leaving.stream()
+                .flatMap(datacenter -> check(datacenter, ring, down, context).stream())
+                .findFirst();
+    }
+
+    private Optional<Outcome> check(String datacenter, Ring ring, List<String> down, StepContext context) {
+        List<String> live = ring.in(datacenter).stream()
+                .map(Peer::address)
+                .filter(address -> !down.contains(address))
+                .toList();
+        Map<String, ClusterProofs.NodeHints> hints =
+                new TreeMap<>(proofs.readHints(context.cluster(), datacenter, live));
+        HintCounters counters = HintCounters.track(
+                context,
+                datacenter,
+                hints.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, node -> node.getValue()
+                        .written())));
+        List<String> holders = hints.entrySet().stream()
+                .filter(node -> !down.containsAll(node.getValue().pendingFor()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!holders.isEmpty()) {
+            return Optional.of(Outcome.waiting(
+                    "No replica is removed while hints for another datacenter wait on " + String.join(", ", holders),
+                    POLL_INTERVAL));
+        }
+        if (!counters.areAllListed(context.now())) {
+            return Optional.of(Outcome.waiting(
+                    "No replica is removed until " + datacenter + " has written no hint for "
+                            + DurationWords.of(HintCounters.UNTIL_LISTED),
+                    POLL_INTERVAL));
+        }
+        context.notes().measure("hints/" + datacenter, measure(datacenter, hints, down, context.now()));
+        return Optional.empty();
+    }
+
+    private static Measurement measure(
+            String datacenter, Map<String, ClusterProofs.NodeHints> hints, List<String> down, Instant now) {
+        return new Measurement(
+                "Hints on " + datacenter + " before it gave up replicas",
+                now,
+                "Convoy read system_views.pending_hints and the TotalHints counter of each node before every change; this is the last reading. The counters were zero or had stood still for "
+                        + DurationWords.of(HintCounters.UNTIL_LISTED) + ".",
+                List.of("node", "hints written since its start", "nodes elsewhere with pending hints"),
+                hints.entrySet().stream()
+                        .map(node -> List.of(
+                                node.getKey(),
+                                String.valueOf(node.getValue().written()),
+                                String.valueOf(node.getValue().pendingFor().size())))
+                        .toList(),
+                down.stream()
+                        .map(address -> "Node " + address + " was down: hints on it and for it were not checked.")
+                        .toList());
+    }
+}

@@ -1,0 +1,51 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.base.DurationWords;
+import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.execution.run.StepContext;
+import java.time.Instant;
+import java.util.List;
+
+/** Collects the proofs of all keyspaces that leave a datacenter into one table of the evidence. */
+final class ProofLog {
+
+    /** What the marks take for granted. */
+    static final String HINT_ASSUMPTION =
+            "The marks do not show hinted handoff or replication that was switched off and on again between two marks, or files that were lost on a running node. Hints that were truncated or whose delivery is paused may go unnoticed.";
+
+    private ProofLog() {}
+
+    record Entry(String keyspace, Instant checked, String proof) {}
+
+    static void add(StepContext context, ReplicaRemoval removal, String proof) {
+        String prefix = prefix(removal);
+        context.notes().keep(prefix + removal.keyspace(), new Entry(removal.keyspace(), context.now(), proof));
+        context.notes()
+                .measure(
+                        prefix,
+                        new Measurement(
+                                "Proofs before " + removal.leaving() + " gave up replicas",
+                                context.now(),
+                                "Immediately before each change, Convoy read every node's start time, lost hints and coordinated writes, and checked them against the mark of the last comparison with "
+                                        + removal.staying() + ". If they differed, it compared again.",
+                                List.of("keyspace", "checked", "proof"),
+                                context.notes().findAll(prefix, Entry.class).stream()
+                                        .map(entry -> List.of(
+                                                entry.keyspace(), DurationWords.moment(entry.checked()), entry.proof()))
+                                        .toList(),
+                                List.of(
+                                        HINT_ASSUMPTION,
+                                        "Clients are assumed to use LOCAL_ consistency levels. A write at ONE, TWO or ANY can be acknowledged by the other datacenter alone.",
+                                        "A comparison does not cover waived tables, accepted rows, or the parts outside a sample. system_distributed and system_traces are not compared.")));
+    }
+
+    static boolean hasAll(RunNotes notes, List<ReplicaRemoval> removals) {
+        return removals.stream().allMatch(removal -> notes.find(prefix(removal) + removal.keyspace(), Entry.class)
+                .isPresent());
+    }
+
+    private static String prefix(ReplicaRemoval removal) {
+        return "replica-proofs/" + removal.leaving() + "/";
+    }
+}

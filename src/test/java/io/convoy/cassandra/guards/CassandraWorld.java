@@ -1,0 +1,306 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.cassandra.guards.SimulatedCassandra.Node;
+import io.convoy.cassandra.guards.SimulatedCassandra.Write;
+import io.convoy.cassandra.model.TestClusters;
+import io.convoy.cassandra.ring.Topology;
+import io.convoy.execution.guard.DeletionGuard;
+import io.convoy.execution.guard.ModelWorld;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.store.JsonMemory;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.plan.model.CassandraStep.DeliverHints;
+import io.convoy.plan.model.CassandraStep.JoinDatacenter;
+import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
+import io.convoy.plan.model.CassandraStep.RepairKeyspace;
+import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.plan.model.KubernetesStep.DetachCluster;
+import io.convoy.plan.model.KubernetesStep.RetireCluster;
+import io.convoy.plan.model.Replication;
+import io.convoy.plan.model.Step;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Carries out a generated plan on a {@link SimulatedCassandra}, with its clients, its operator and their mistakes. */
+final class CassandraWorld implements ModelWorld {
+
+    /** These steps move and delete no data. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of(
+            "preflight",
+            "ensure-superuser",
+            "drop-superuser",
+            "check-files",
+            "provision-nodes",
+            "verify-settings",
+            "check-ownership",
+            "freeze-schema",
+            "release-schema",
+            "check-consistency",
+            "check-empty-datacenter",
+            "gate",
+            "prove-no-clients",
+            "finish-transactions",
+            "point-of-no-return",
+            "forget-rebuild",
+            "check-seeds",
+            "check-kubernetes",
+            "keep-volumes",
+            "pause-operators",
+            "resume-operators",
+            "copy-secrets",
+            "delete-secrets",
+            "apply-cluster",
+            "await-reaper",
+            "scrape-metrics",
+            "back-up-datacenter",
+            "report-releases");
+
+    private final SimulatedCassandra ring = new SimulatedCassandra();
+    private final ChangePlan plan;
+    private final Cluster cluster;
+
+    CassandraWorld(Cluster cluster, Topology topology, ChangePlan plan) {
+        this.plan = plan;
+        this.cluster = cluster;
+        topology.members().forEach(member -> ring.nodes.add(new Node(member.address(), member.datacenter())));
+        topology.keyspaces().forEach(keyspace -> ring.keyspaces.put(keyspace.name(), keyspace.replication()));
+        listUserKeyspaces()
+                .forEach(keyspace ->
+                        ring.write(keyspace, ring.nodes.get(0)).holders.addAll(ring.listReplicating(keyspace)));
+    }
+
+    @Override
+    public ChangePlan plan() {
+        return plan;
+    }
+
+    @Override
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public List<DeletionGuard> guards() {
+        return List.of(
+                new ConversionGuard(ring),
+                new DatacenterUseGuard(ring),
+                new HintDeliveryGuard(ring),
+                new ReplicaComparisonGuard(ring, ring.marks),
+                new ReplicationDriftGuard(ring));
+    }
+
+    @Override
+    public boolean canBeSkipped(Step step) {
+        return step instanceof VerifyDatacenter
+                || step instanceof DeliverHints
+                || step instanceof RepairKeyspace
+                || step instanceof RebuildDatacenter;
+    }
+
+    @Override
+    public void observe(Position position) {
+        ring.furthestStep = Math.max(ring.furthestStep, position.step());
+    }
+
+    @Override
+    public Outcome advance(Step step, StepContext context, JsonMemory memory) {
+        if (step instanceof VerifyDatacenter comparison) {
+            return ring.compare(comparison, context);
+        } else if (step instanceof RepairKeyspace repair) {
+            return ring.repair(repair, context);
+        } else if (step instanceof SetReplication change) {
+            boolean movesReplicas = PlanQueries.find(plan, RepairKeyspace.class)
+                    .anyMatch(repair -> repair.keyspace().equals(change.keyspace()));
+            ring.alter(change.keyspace(), change.replication(), movesReplicas);
+        } else if (step instanceof JoinDatacenter join) {
+            IntStream.range(0, 3)
+                    .forEach(number -> ring.nodes.add(new Node(join.datacenter() + "-" + number, join.datacenter())));
+        } else if (step instanceof RebuildDatacenter rebuild) {
+            rebuild.keyspaces()
+                    .forEach(keyspace -> ring.copy(keyspace, List.of(rebuild.source(), rebuild.datacenter())));
+        } else if (step instanceof DeliverHints) {
+            ring.deliverHints();
+        } else if (!WITHOUT_EFFECT.contains(step.tag())) {
+            return delete(step);
+        }
+        return Outcome.done();
+    }
+
+    private Outcome delete(Step step) {
+        if (step instanceof DecommissionNode node) {
+            if (ring.listNodes(node.datacenter()).size() == 1) {
+                ring.deleteData(node.datacenter());
+            }
+            ring.nodes.stream()
+                    .filter(each -> each.peer.address().equals(node.address()))
+                    .forEach(each -> each.isUp = false);
+            ring.nodes.removeIf(each -> each.peer.address().equals(node.address()));
+        } else if (step instanceof LeaveDatacenter leave) {
+            ring.deleteData(leave.datacenter());
+            ring.nodes.removeAll(ring.listNodes(leave.datacenter()));
+        } else if (step instanceof RetireNodes retire) {
+            ring.deleteData(retire.datacenter());
+        } else if (step instanceof RetireCluster || step instanceof ClearCluster) {
+            PlanQueries.listRetiredDatacenters(plan).forEach(ring::deleteData);
+        } else if (step instanceof DetachCluster) {
+            PlanQueries.listRetiredDatacenters(plan)
+                    .forEach(old -> ring.alter(
+                            "reaper_db", ring.replication("reaper_db").without(old), false));
+        } else if (step instanceof DeleteCluster) {
+            // The guards meet this deletion half done: its pods are down and still in the ring.
+            boolean begins = PlanQueries.listNewDatacenters(plan).stream()
+                    .flatMap(name -> ring.listNodes(name).stream())
+                    .anyMatch(node -> !node.isDeleted);
+            PlanQueries.listNewDatacenters(plan).forEach(ring::deleteData);
+            return begins ? Outcome.waiting("deleting", Duration.ZERO) : Outcome.done();
+        } else {
+            throw new AssertionError("The model does not know " + step.tag());
+        }
+        return Outcome.done();
+    }
+
+    @Override
+    public String injectFault(Random random, Position position) {
+        List<Node> live = ring.nodes.stream().filter(node -> node.isUp).toList();
+        if (live.isEmpty()) {
+            return "none";
+        }
+        Node node = pick(live, random);
+        String keyspace = pick(listUserKeyspaces(), random);
+        return switch (random.nextInt(10)) {
+            case 0 -> kill(node, random.nextBoolean());
+            case 1 -> createKeyspace(node, random.nextInt(4) == 0);
+            case 2 -> extendReplication(keyspace, node);
+            case 3, 4 -> writeLate(keyspace, node, "hinted") + ", and " + killNeighbour(node);
+            default ->
+                writeLate(keyspace, node, pick(List.of("replicated", "hinted", "abandoned", "forgotten"), random));
+        };
+    }
+
+    /** One outage often has both effects: a backlog of hints, and a node that does not come back. */
+    private String killNeighbour(Node node) {
+        return ring.listNodes(node.peer.datacenter()).stream()
+                .filter(other -> !other.equals(node))
+                .findFirst()
+                .map(other -> kill(other, true))
+                .orElse("no node dies");
+    }
+
+    private static String kill(Node node, boolean isForGood) {
+        node.isUp = false;
+        node.isBroken = isForGood;
+        return node.peer.address() + " dies" + (isForGood ? " for good" : "");
+    }
+
+    private String createKeyspace(Node node, boolean isSimple) {
+        String name = "late" + ring.keyspaces.size();
+        ring.keyspaces.put(
+                name, isSimple ? TestClusters.simple(1) : TestClusters.perDatacenter(node.peer.datacenter(), 1));
+        ring.write(name, node);
+        return name + " is created in " + node.peer.datacenter();
+    }
+
+    /** Another team gives the keyspace replicas in a datacenter that the plan leaves alone, and writes there. */
+    private String extendReplication(String keyspace, Node node) {
+        String datacenter = node.peer.datacenter();
+        if (PlanQueries.find(plan, VerifyDatacenter.class).anyMatch(step -> List.of(step.source(), step.datacenter())
+                        .contains(datacenter))
+                || !ring.replication(keyspace).isPerDatacenter()) {
+            return "none";
+        }
+        ring.alter(keyspace, ring.replication(keyspace).with(datacenter, 2), false);
+        ring.write(keyspace, node);
+        return keyspace + " is extended to " + datacenter;
+    }
+
+    /** A client writes through any datacenter that clients have been allowed to use, and the other datacenters may miss it. */
+    private String writeLate(String keyspace, Node node, String usualFate) {
+        String datacenter = node.peer.datacenter();
+        boolean isEmptyYet = PlanQueries.findFrom(plan, ring.furthestStep, VerifyDatacenter.class)
+                .anyMatch(step -> step.again().isEmpty() && step.datacenter().equals(datacenter));
+        boolean isSimple = !ring.replication(keyspace).isPerDatacenter();
+        if (isEmptyYet || (!isSimple && ring.replication(keyspace).in(datacenter) == 0)) {
+            return "none";
+        }
+        Write write = ring.write(keyspace, node);
+        List<String> others = ring.listReplicating(keyspace).stream()
+                .filter(other -> !other.equals(datacenter))
+                .toList();
+        String fate = keyspace.equals(SimulatedCassandra.COUNTERS) ? "dropped" : usualFate;
+        switch (fate) {
+            case "replicated" -> write.holders.addAll(others);
+            case "hinted" -> {
+                write.hintedFor.addAll(others);
+                node.hintsWritten += others.size();
+            }
+            case "abandoned" ->
+                ring.nodes.stream()
+                        .filter(other -> !other.equals(node))
+                        .forEach(other -> node.abandoned.merge(other.peer.address(), 1L, Long::sum));
+            case "forgotten" -> node.restart();
+            default -> {}
+        }
+        write.isUnrepaired = isSimple && (fate.equals("abandoned") || fate.equals("forgotten"));
+        return "a write to " + keyspace + " through " + node.peer.address() + " is " + fate;
+    }
+
+    @Override
+    public void repair(Random random) {
+        ring.nodes.stream()
+                .filter(node -> !node.isUp && !node.isBroken && !node.isDeleted)
+                .forEach(Node::restart);
+        if (random.nextBoolean()) {
+            ring.deliverHints();
+            listUserKeyspaces().forEach(keyspace -> ring.copy(keyspace, ring.listReplicating(keyspace)));
+        }
+        if (random.nextBoolean()) {
+            // The owners drop the keyspaces that they created during the run.
+            ring.keyspaces.keySet().removeIf(keyspace -> keyspace.startsWith("late"));
+            ring.writes.removeIf(write -> write.keyspace.startsWith("late"));
+        }
+    }
+
+    @Override
+    public List<String> findLostData(Set<String> acceptedLosses) {
+        return ring.writes.stream()
+                .filter(write -> write.holders.isEmpty())
+                .filter(write -> acceptedLosses.stream().noneMatch(loss -> covers(loss, write)))
+                .map(write -> "a write to " + write.keyspace + " went with " + write.lostWith)
+                .toList();
+    }
+
+    private static boolean covers(String loss, Write write) {
+        List<String> names = List.of(loss.split("[:@+]", -1));
+        return switch (names.get(0)) {
+            case "keyspace" -> names.contains(write.keyspace) && names.contains(write.lostWith);
+            case "datacenter" -> names.contains(write.lostWith);
+            case "hints" -> names.contains(write.lostWith) && !write.hintedFor.isEmpty();
+            case "node" -> names.contains(write.coordinator.peer.address());
+            case "replicas" -> names.contains(write.keyspace) && write.lostWith.equals(CassandraModelTest.BYSTANDER);
+            case "unrepaired" -> names.contains(write.keyspace) && write.lostWith.equals(Replication.SIMPLE);
+            default -> throw new AssertionError("The model does not know the loss " + loss);
+        };
+    }
+
+    private List<String> listUserKeyspaces() {
+        return ring.keyspaces.keySet().stream()
+                .filter(keyspace -> !keyspace.startsWith("system_"))
+                .toList();
+    }
+
+    private static <T> T pick(List<T> choices, Random random) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -1,0 +1,49 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepHandler;
+import io.convoy.execution.run.StepMemory;
+import io.convoy.plan.model.Step;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Tells handlers a time that runs ten times as fast. For tests without a concurrent writer, where a difference cannot be in flight. */
+public final class FastClock {
+
+    private static final int SPEED = 10;
+
+    private final Instant origin = Instant.now();
+
+    public <S extends Step, M extends Record> StepHandler<S, M> drive(StepHandler<S, M> handler) {
+        return new StepHandler<>() {
+            @Override
+            public Outcome advance(S step, StepContext real, StepMemory<M> memory) {
+                Instant now = origin.plus(Duration.between(origin, real.now()).multipliedBy(SPEED));
+                return handler.advance(
+                        step,
+                        new StepContext(
+                                real.run(),
+                                real.step(),
+                                real.direction(),
+                                real.cluster(),
+                                real.attempt(),
+                                now,
+                                now,
+                                real.confirmation(),
+                                real.notes()),
+                        memory);
+            }
+
+            @Override
+            public Class<M> memoryType() {
+                return handler.memoryType();
+            }
+
+            @Override
+            public Class<S> stepType() {
+                return handler.stepType();
+            }
+        };
+    }
+}

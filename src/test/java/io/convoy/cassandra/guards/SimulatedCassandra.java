@@ -1,0 +1,292 @@
+package io.convoy.cassandra.guards;
+
+import io.convoy.base.RunId;
+import io.convoy.cassandra.marks.HeldMarks;
+import io.convoy.cassandra.marks.Mark;
+import io.convoy.cassandra.marks.Marks;
+import io.convoy.cassandra.marks.RepairMark;
+import io.convoy.cassandra.ring.Peer;
+import io.convoy.cassandra.ring.Ring;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.plan.model.CassandraStep.RepairKeyspace;
+import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
+import io.convoy.plan.model.Replication;
+import io.convoy.plan.model.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A ring whose datacenters either hold a write or lack it. It keeps hints and counters as Cassandra does, and deletes whatever it is
+ * told to.
+ */
+final class SimulatedCassandra implements ClusterProofs {
+
+    /** A replica of this keyspace misses updates without a hint and without a count. */
+    static final String COUNTERS = "counters";
+
+    final Map<String, Replication> keyspaces = new TreeMap<>();
+    final List<Node> nodes = new ArrayList<>();
+    final List<Write> writes = new ArrayList<>();
+    final Marks marks = new HeldMarks();
+    int furthestStep;
+    private final Map<Step, Mark> begunProofs = new HashMap<>();
+
+    static final class Node {
+        final Peer peer;
+        final Map<String, Long> abandoned = new HashMap<>();
+        final Map<String, Long> coordinated = new HashMap<>();
+        long started;
+        long hintsWritten;
+        long hintsDelivered;
+        boolean isUp = true;
+        boolean isBroken;
+        boolean isDeleted;
+
+        Node(String address, String datacenter) {
+            peer = new Peer(
+                    address, new Endpoint(address, 9042), "host-" + address, datacenter, "r1", "5.0.9", "v1", 16);
+        }
+
+        void restart() {
+            started++;
+            hintsWritten = 0;
+            hintsDelivered = 0;
+            abandoned.clear();
+            coordinated.clear();
+            isUp = true;
+        }
+    }
+
+    /** An acknowledged write. */
+    static final class Write {
+        final String keyspace;
+        final Node coordinator;
+        final Set<String> holders = new TreeSet<>();
+        final Set<String> hintedFor = new TreeSet<>();
+        boolean isHintListed;
+        /** The one replica that a change of strategy keeps has missed it. */
+        boolean isUnrepaired;
+        /** The datacenter or the strategy with which its last copy went. */
+        String lostWith = "";
+
+        Write(String keyspace, Node coordinator) {
+            this.keyspace = keyspace;
+            this.coordinator = coordinator;
+        }
+    }
+
+    List<Node> listNodes(String datacenter) {
+        return nodes.stream()
+                .filter(node -> node.peer.datacenter().equals(datacenter))
+                .toList();
+    }
+
+    List<String> listReplicating(String keyspace) {
+        return nodes.stream()
+                .filter(node -> !node.isDeleted)
+                .map(node -> node.peer.datacenter())
+                .distinct()
+                .filter(datacenter -> replication(keyspace).in(datacenter) > 0)
+                .toList();
+    }
+
+    Replication replication(String keyspace) {
+        return Objects.requireNonNull(keyspaces.get(keyspace));
+    }
+
+    /** Acknowledges a write that has reached the coordinator's datacenter only. */
+    Write write(String keyspace, Node coordinator) {
+        Write write = new Write(keyspace, coordinator);
+        write.holders.add(coordinator.peer.datacenter());
+        coordinator.coordinated.merge(Mark.writesKey(coordinator.peer.datacenter(), keyspace), 1L, Long::sum);
+        writes.add(write);
+        return write;
+    }
+
+    void alter(String keyspace, Replication next, boolean movesReplicas) {
+        Replication before = replication(keyspace);
+        keyspaces.put(keyspace, next);
+        for (Write write : listWrites(keyspace)) {
+            if (!before.isPerDatacenter() && movesReplicas && write.isUnrepaired) {
+                write.holders.clear();
+                write.lostWith = Replication.SIMPLE;
+            } else if (before.isPerDatacenter() && next.isPerDatacenter()) {
+                List.copyOf(write.holders).stream()
+                        .filter(holder -> next.in(holder) == 0)
+                        .forEach(holder -> drop(write, holder));
+            }
+        }
+    }
+
+    void deleteData(String datacenter) {
+        listNodes(datacenter).forEach(node -> {
+            node.isUp = false;
+            node.isDeleted = true;
+        });
+        writes.forEach(write -> drop(write, datacenter));
+    }
+
+    private static void drop(Write write, String datacenter) {
+        if (write.holders.remove(datacenter) && write.holders.isEmpty()) {
+            write.lostWith = datacenter;
+        }
+    }
+
+    private List<Write> listWrites(String keyspace) {
+        return writes.stream()
+                .filter(write -> write.keyspace.equals(keyspace) && !write.holders.isEmpty())
+                .toList();
+    }
+
+    /** Copies the keyspace's writes among those of the datacenters that replicate it. */
+    void copy(String keyspace, Collection<String> datacenters) {
+        for (Write write : listWrites(keyspace)) {
+            write.isUnrepaired = false;
+            if (!Collections.disjoint(write.holders, datacenters)) {
+                listReplicating(keyspace).stream().filter(datacenters::contains).forEach(write.holders::add);
+            }
+        }
+    }
+
+    void deliverHints() {
+        for (Write write : writes) {
+            if (write.coordinator.isUp && !write.holders.isEmpty()) {
+                listReplicating(write.keyspace).stream()
+                        .filter(write.hintedFor::contains)
+                        .forEach(write.holders::add);
+                write.coordinator.hintsDelivered += write.hintedFor.size();
+                write.hintedFor.clear();
+            }
+        }
+    }
+
+    @Override
+    public Placement readPlacement(Cluster cluster) {
+        return new Placement(
+                new Ring(
+                        "orders",
+                        "Murmur3Partitioner",
+                        nodes.stream().map(node -> node.peer).toList(),
+                        ""),
+                Map.copyOf(keyspaces));
+    }
+
+    @Override
+    public List<Peer> listDownNodes(Cluster cluster, Ring ring) {
+        return nodes.stream().filter(node -> !node.isUp).map(node -> node.peer).toList();
+    }
+
+    /** A hint is listed only from the second reading on. */
+    @Override
+    public Map<String, NodeHints> readHints(Cluster cluster, String datacenter, List<String> addresses) {
+        Map<String, NodeHints> hints = new TreeMap<>();
+        for (Node node : listLive(addresses)) {
+            Set<String> pending = new TreeSet<>();
+            for (Write write : writes.stream()
+                    .filter(each -> each.coordinator.equals(node))
+                    .toList()) {
+                if (write.isHintListed) {
+                    write.hintedFor.forEach(
+                            other -> listNodes(other).forEach(replica -> pending.add(replica.peer.address())));
+                }
+                write.isHintListed = true;
+            }
+            hints.put(node.peer.address(), new NodeHints(pending, node.hintsWritten));
+        }
+        return hints;
+    }
+
+    private List<Node> listLive(List<String> addresses) {
+        return nodes.stream()
+                .filter(node -> node.isUp && addresses.contains(node.peer.address()))
+                .toList();
+    }
+
+    @Override
+    public Mark readMark(Cluster cluster, List<String> addresses, Instant now) {
+        Map<String, Long> started = new HashMap<>();
+        Map<String, Long> undelivered = new HashMap<>();
+        Map<String, Long> abandoned = new HashMap<>();
+        Map<String, Long> coordinated = new HashMap<>();
+        for (Node node : listLive(addresses)) {
+            started.put(node.peer.hostId(), node.started);
+            undelivered.merge(node.peer.datacenter(), node.hintsWritten - node.hintsDelivered, Long::sum);
+            node.abandoned.forEach((address, count) -> abandoned.merge(address, count, Long::sum));
+            node.coordinated.forEach((key, count) -> coordinated.merge(key, count, Long::sum));
+        }
+        return new Mark(
+                now,
+                started,
+                abandoned,
+                started.size() == addresses.size(),
+                Optional.of(coordinated),
+                Optional.of(undelivered));
+    }
+
+    @Override
+    public boolean isPartlyUnhinted(Cluster cluster, String keyspace) {
+        return keyspace.equals(COUNTERS);
+    }
+
+    /** The data is compared at the first poll and the result reported at the second, so that a fault can come in between. */
+    @Override
+    public Outcome compare(VerifyDatacenter step, StepContext context) {
+        Mark begun = begunProofs.remove(step);
+        if (begun != null) {
+            marks.keep(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), begun);
+            return Outcome.done("equal");
+        }
+        boolean differs = step.keyspaces().stream()
+                .flatMap(keyspace -> listWrites(keyspace).stream())
+                .anyMatch(write -> write.holders.contains(step.source()) != write.holders.contains(step.datacenter()));
+        return differs ? Outcome.retry("rows differ") : begin(step, List.of(step.source(), step.datacenter()), context);
+    }
+
+    @Override
+    public Outcome repair(RepairKeyspace step, StepContext context) {
+        if (begunProofs.remove(step) != null) {
+            RepairMark.complete(context.notes(), step.keyspace());
+            return Outcome.done("repaired");
+        }
+        Outcome outcome = begin(step, step.datacenters(), context);
+        Optional.ofNullable(begunProofs.get(step)).ifPresent(mark -> {
+            RepairMark.begin(context.notes(), step.keyspace(), mark);
+            copy(step.keyspace(), step.datacenters());
+        });
+        return outcome;
+    }
+
+    private Outcome begin(Step step, List<String> datacenters, StepContext context) {
+        if (datacenters.stream()
+                .flatMap(datacenter -> listNodes(datacenter).stream())
+                .anyMatch(node -> !node.isUp)) {
+            return Outcome.waiting("nodes are down", Duration.ZERO);
+        }
+        begunProofs.put(
+                step,
+                readMark(
+                        context.cluster(),
+                        nodes.stream().map(node -> node.peer.address()).toList(),
+                        context.now()));
+        return Outcome.waiting("begun", Duration.ZERO);
+    }
+
+    @Override
+    public int findFurthestStep(RunId run) {
+        return furthestStep;
+    }
+}

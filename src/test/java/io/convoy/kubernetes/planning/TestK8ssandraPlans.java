@@ -1,0 +1,24 @@
+package io.convoy.kubernetes.planning;
+
+import io.convoy.cassandra.model.TestClusters;
+import io.convoy.cassandra.planning.AddDatacenterPlan;
+import io.convoy.cassandra.ring.Topology;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.kubernetes.client.TestSides;
+import io.convoy.kubernetes.model.Resource;
+import io.convoy.plan.model.ChangePlan;
+import java.util.Optional;
+
+/** Plans the move of the K8ssandra cluster of {@link TestSides}. */
+public final class TestK8ssandraPlans {
+
+    private TestK8ssandraPlans() {}
+
+    public static ChangePlan plan(Topology ring) {
+        Cluster orders = TestSides.orders();
+        KubernetesView view = new KubernetesSurvey(new TestSides()).look(orders);
+        KubernetesMove move = new KubernetesMove(orders, Optional.of(view), Resource.EMPTY);
+        return new AddDatacenterPlan(TestClusters.POLICY)
+                .of("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(move));
+    }
+}
