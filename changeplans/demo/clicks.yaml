@@ -432,13 +432,13 @@ steps:
     limit: PT15M
   - id: 140-forget-clients
     phase: retirement
-    title: Make brokers count requests as before
+    title: Remove Convoy's client quota
     apply:
       step: name-clients
       named: false
     undo:
       why: The point of no return has been passed.
-    why: This removes Convoy's temporary quota.
+    why: It was needed only to see the clients of the old brokers.
     expected: PT10S
     limit: PT15M
   - id: 150-fork-zookeeper

@@ -38,6 +38,7 @@ record ClientInventory(
                         .collect(Collectors.joining(", "))));
         new TreeSet<>(transactionalIds).forEach(id -> lines.add("transactional producer " + id));
 
+        lines.add("Kafka does not name producers without transactions or consumers without a group");
         return lines;
     }
 

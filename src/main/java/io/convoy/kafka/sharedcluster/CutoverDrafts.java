@@ -76,12 +76,8 @@ final class CutoverDrafts {
 
     private static StepDraft forget() {
         return StepDraft.of(
-                        "retirement",
-                        "forget-clients",
-                        "Make brokers count requests as before",
-                        new NameClients(false),
-                        AT_ONCE)
-                .because("This removes Convoy's temporary quota.")
+                        "retirement", "forget-clients", "Remove Convoy's client quota", new NameClients(false), AT_ONCE)
+                .because("It was needed only to see the clients of the old brokers.")
                 .notUndone("The point of no return has been passed.");
     }
 }

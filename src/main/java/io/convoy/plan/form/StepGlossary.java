@@ -286,7 +286,7 @@ final class StepGlossary {
                 s -> s.named()
                         ? "Brokers count requests per client id. This needs a client quota: Convoy sets one for its"
                                 + " own client id only, so high that it is never reached."
-                        : "Convoy's client quota is removed; brokers no longer count requests per client id.");
+                        : "Convoy's client quota is removed.");
         say(
                 LeaveClients.class,
                 s -> "No client was seen at the brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
