@@ -2,7 +2,6 @@ package io.convoy.cassandra.guards;
 
 import io.convoy.base.DurationWords;
 import io.convoy.execution.notes.Measurement;
-import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.run.StepContext;
 import java.time.Instant;
 import java.util.List;
@@ -38,11 +37,6 @@ final class ProofLog {
                                         HINT_ASSUMPTION,
                                         "Clients are assumed to use LOCAL_ consistency levels. A write at ONE, TWO or ANY can be acknowledged by the other datacenter alone.",
                                         "A comparison does not cover waived tables, accepted rows, or the parts outside a sample. system_distributed and system_traces are not compared.")));
-    }
-
-    static boolean hasAll(RunNotes notes, List<ReplicaRemoval> removals) {
-        return removals.stream().allMatch(removal -> notes.find(prefix(removal) + removal.keyspace(), Entry.class)
-                .isPresent());
     }
 
     private static String prefix(ReplicaRemoval removal) {

@@ -3,6 +3,7 @@ package io.convoy.cassandra.guards;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.ring.DatacenterUse;
 import io.convoy.cassandra.ring.Peer;
+import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
@@ -80,19 +81,10 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
                 .filter(removal -> removal.wasOpenedToClients(position.plan(), furthest))
                 .filter(removal -> !DatacenterUse.isAccepted(context.notes(), removal.keyspace, removal.leaving))
                 .toList();
-        if (planned.isEmpty()) {
-            return planned;
-        }
-        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
-        // The pods stop one by one and stay in the ring, so a deletion under way looks like a failure of the
-        // datacenter.
-        if (step instanceof DeleteCluster
-                && ProofLog.hasAll(context.notes(), planned)
-                && proofs.listDownNodes(context.cluster(), placement.ring()).stream()
-                        .anyMatch(node ->
-                                planned.stream().anyMatch(removal -> removal.leaving.equals(node.datacenter())))) {
+        if (planned.isEmpty() || BegunDeletion.exists(context.notes(), context.step())) {
             return List.of();
         }
+        ClusterProofs.Placement placement = proofs.readPlacement(context.cluster());
         return planned.stream()
                 .filter(removal -> placement.hasNodes(removal.leaving))
                 .filter(removal -> placement.countReplicas(removal.keyspace, removal.leaving) > removal.replicasLeft)

@@ -48,8 +48,7 @@ public record Mark(
         }
         Set<String> lacking = new TreeSet<>();
         abandoned.forEach((node, count) -> {
-            // A sum also falls when a coordinator is left out, and that could hide an increase on another one.
-            if (!count.equals(before.abandoned.getOrDefault(node, 0L))) {
+            if (count > before.abandoned.getOrDefault(node, 0L)) {
                 lacking.add(node);
             }
         });
@@ -91,10 +90,16 @@ public record Mark(
         return new Mark(at, started, abandoned, keepsHints, writes, Optional.of(lowest));
     }
 
-    /** Leaves out nodes whose loss an operator has accepted. */
+    /**
+     * Leaves out nodes whose loss an operator has accepted. Their share of a sum is unknown and could hide as many later events on other
+     * nodes, so the sums of a mark that included them start from zero.
+     */
     public Mark without(Collection<String> hostIds, Collection<String> addresses) {
         Map<String, Long> running = new HashMap<>(started);
         hostIds.forEach(running::remove);
+        if (running.size() < started.size()) {
+            return new Mark(at, running, Map.of(), keepsHints, Optional.of(Map.of()), undelivered);
+        }
         Map<String, Long> missed = new HashMap<>(abandoned);
         addresses.forEach(missed::remove);
         return new Mark(at, running, missed, keepsHints, writes, undelivered);

@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.clusters;
 
+import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
@@ -46,6 +47,7 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                     .filter(resource -> !resource.isBeingDeleted())
                     .forEach(resource -> side.api()
                             .delete(ResourceKind.K8SSANDRA_CLUSTER, side.at().namespace(), step.name()));
+            BegunDeletion.keep(context.notes(), context.step(), context.now());
             return Outcome.waiting(
                     "Deleting " + step.name() + ": "
                             + String.join(

@@ -6,6 +6,7 @@ import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.ModelWorld;
+import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StepContext;
@@ -133,12 +134,12 @@ final class CassandraWorld implements ModelWorld {
         } else if (step instanceof DeliverHints) {
             ring.deliverHints();
         } else if (!WITHOUT_EFFECT.contains(step.tag())) {
-            return delete(step);
+            return delete(step, context);
         }
         return Outcome.done();
     }
 
-    private Outcome delete(Step step) {
+    private Outcome delete(Step step, StepContext context) {
         if (step instanceof DecommissionNode node) {
             if (ring.listNodes(node.datacenter()).size() == 1) {
                 ring.deleteData(node.datacenter());
@@ -164,6 +165,7 @@ final class CassandraWorld implements ModelWorld {
                     .flatMap(name -> ring.listNodes(name).stream())
                     .anyMatch(node -> !node.isDeleted);
             PlanQueries.listNewDatacenters(plan).forEach(ring::deleteData);
+            BegunDeletion.keep(context.notes(), context.step(), context.now());
             return begins ? Outcome.waiting("deleting", Duration.ZERO) : Outcome.done();
         } else {
             throw new AssertionError("The model does not know " + step.tag());

@@ -2,6 +2,7 @@ package io.convoy.kubernetes.clusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
@@ -126,6 +127,7 @@ class ClusterStepsTest {
         DeleteClusterHandler handler = new DeleteClusterHandler(sides);
 
         assertThat(handler.advance(new DeleteCluster(ORDERS), context)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(BegunDeletion.exists(context.notes(), context.step())).isTrue();
         sides.fresh.remove(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
 
         assertThat(handler.advance(new DeleteCluster(ORDERS), context)).isInstanceOf(Outcome.Done.class);
