@@ -36,7 +36,11 @@ final class KafkaStatusProbe implements StatusProbe {
 
     @Override
     public List<ObservedNode> probe(Cluster cluster) {
-        if (cluster.target().map(Target::strategy).equals(Optional.of(SharedClusterPlan.STRATEGY))) {
+        boolean isOneCluster = cluster.target()
+                .map(Target::strategy)
+                .map(SharedClusterPlan.STRATEGY::equals)
+                .orElse(true);
+        if (isOneCluster) {
             BrokerDiagnosis diagnosis = new BrokerDiagnosis(links.to(cluster).look());
             return nodes(cluster, diagnosis, diagnosis);
         }

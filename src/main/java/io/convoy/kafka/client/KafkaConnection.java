@@ -25,8 +25,9 @@ public record KafkaConnection(
 
     /** To the cluster by all of its addresses, the old ones and, behind them, the new: the last steps of a move find only those. */
     public static KafkaConnection to(Cluster cluster) {
-        MovingNodes nodes = MovingNodes.of(cluster);
-        Stream<String> all = Stream.concat(contactPoints(cluster.access()), newNodes(nodes));
+        // A cluster that has moved has no target any more.
+        Stream<String> planned = cluster.target().isPresent() ? newNodes(MovingNodes.of(cluster)) : Stream.empty();
+        Stream<String> all = Stream.concat(contactPoints(cluster.access()), planned);
         return of(ACCESS, all, cluster.access())
                 .known("cluster " + cluster.name() + ": name access.contactPoints in the inventory");
     }
