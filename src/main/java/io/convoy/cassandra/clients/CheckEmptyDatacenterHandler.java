@@ -12,6 +12,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Stops the run while clients send requests to a datacenter that has no data yet. Until it has replicas such requests fail; afterwards
@@ -54,19 +56,30 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                 step.followsComparison() ? ClientActivity.OwnReads.POSSIBLE : ClientActivity.OwnReads.NONE;
         ClientLog earlier = filling.openLog().acknowledge(datacenter, context);
         ClientActivity activity = earlier.compare(sample, ownReads, context);
-        ClientLog log = earlier.add(sample, activity, activity.hasUnknownSender());
+        Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(earlier, sample, activity, context);
+        // A client's first requests cannot be told from its login, so they are alarming only until the client has been
+        // identified.
+        ClientLog log = senders.isEmpty()
+                ? earlier.add(sample, activity, activity.hasUnknownSender())
+                : earlier.withoutAlert().add(sample, activity, false);
         filling.keep(log);
 
         String summary = "Clients send requests to " + datacenter
                 + ", which has no data yet. Once it has replicas, their reads would miss" + " rows without an error";
-        return StepObjections.raise(
-                        context,
-                        summary,
-                        filling.listObjections(log, activity.workingClients()::contains),
-                        ClientTimes.POLL)
+        return StepObjections.raise(context, summary, filling.listObjections(log, senders::contains), ClientTimes.POLL)
                 .or(() -> awaitQuiet(datacenter, log))
                 .or(() -> awaitDrivers(step, log, context))
                 .orElseGet(() -> done(datacenter, log));
+    }
+
+    /** The connected clients that are working now, or have worked here before and are not waived. */
+    private static Set<String> listSenders(
+            ClientLog earlier, ClientSample sample, ClientActivity activity, StepContext context) {
+        return sample.clients()
+                .filter(client -> activity.workingClients().contains(client.name()) || earlier.hasWorked(client.name()))
+                .filter(client -> !StepObjections.isWaived(context, client.waiverName()))
+                .map(ConnectedClient::name)
+                .collect(Collectors.toSet());
     }
 
     private static Optional<Outcome> awaitQuiet(String datacenter, ClientLog log) {

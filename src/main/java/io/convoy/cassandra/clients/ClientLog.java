@@ -90,10 +90,9 @@ record ClientLog(
     ClientLog add(ClientSample sample, ClientActivity activity, boolean isAlarming) {
         Map<String, Sighting> seen = new TreeMap<>(clients);
         for (ConnectedClient client : sample.distinctClients()) {
-            Sighting earlier = seen.get(client.name());
-            boolean hasWorked =
-                    activity.workingClients().contains(client.name()) || (earlier != null && earlier.hasWorked());
-            if (earlier != null || seen.size() < MOST_CLIENTS) {
+
+            boolean hasWorked = activity.workingClients().contains(client.name()) || hasWorked(client.name());
+            if (seen.containsKey(client.name()) || seen.size() < MOST_CLIENTS) {
                 seen.put(client.name(), new Sighting(sample.describe(client), client.isTool(), hasWorked));
             }
         }
@@ -147,9 +146,17 @@ record ClientLog(
         boolean isWaived = findAlertObjection(datacenter)
                 .filter(objection -> StepObjections.isWaived(context, objection.name()))
                 .isPresent();
-        return isWaived
-                ? new ClientLog(begun, latest, requests, clients, lastRequest, Optional.empty(), compared, gaps)
-                : this;
+        return isWaived ? withoutAlert() : this;
+    }
+
+    ClientLog withoutAlert() {
+        return new ClientLog(begun, latest, requests, clients, lastRequest, Optional.empty(), compared, gaps);
+    }
+
+    /** Whether this client has sent more than heartbeats in any interval. */
+    boolean hasWorked(String name) {
+        Sighting client = clients.get(name);
+        return client != null && client.hasWorked();
     }
 
     /** How long it is since the last request was found, or since the log began. */

@@ -17,7 +17,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,15 +66,13 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         if (log.alert().isEmpty()) {
             return Optional.empty();
         }
-        Predicate<String> hasWorked = name -> Optional.ofNullable(log.clients().get(name))
-                .filter(ClientLog.Sighting::hasWorked)
-                .isPresent();
+
         return StepObjections.raise(
                 context,
                 "Clients have used " + datacenter
                         + " before it was verified, and their reads may have missed rows. Correct them now,"
                         + " or roll back",
-                filling.listObjections(log, hasWorked),
+                filling.listObjections(log, log::hasWorked),
                 INTERVAL);
     }
 

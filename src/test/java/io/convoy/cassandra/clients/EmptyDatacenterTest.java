@@ -56,6 +56,19 @@ class EmptyDatacenterTest {
     }
 
     @Test
+    void aClientsFirstAndSlowestRequestsNeedNoAcknowledgementOnceItIsIdentified() {
+        cluster.newNode.serveReads("shop", GOCQL, 2);
+        assertThat(check(0)).isInstanceOf(Outcome.NeedsOperator.class);
+        cluster.newNode.serveReads("shop", GOCQL, 40);
+        assertThat(objectionNames(check(5))).containsExactly("client:shop/gocql");
+        cluster.newNode.serveReads("shop", GOCQL, 1);
+        assertThat(objectionNames(check(5))).containsExactly("client:shop/gocql");
+
+        cluster.newNode.clients.clear();
+        assertThat(check(10)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
     void aJobThatHasGoneMustBeAcknowledgedAndCountsAgainAfterwards() {
         cluster.newNode.read(1);
         check(0);
