@@ -36,10 +36,13 @@ record ClientActivity(
     /** A message can be a batch over several tables, and a node's counters are not all read at the same moment. */
     private static final int REQUESTS_PER_MESSAGE = 2;
 
+    /** An idle driver reads the ring and the schema after a change. That must not turn Convoy's own reads into a client's. */
+    private static final int METADATA_MESSAGES = 50;
+
     /** Whether Convoy may have compared rows between the samples. */
     enum OwnReads {
         NONE,
-        /** A comparison scans a table and then reads single rows of it, so reads of a scanned table count only beside a working client. */
+        /** A comparison scans a table and then reads single rows of it, so reads of a scanned table count only beside a busy client. */
         POSSIBLE
     }
 
@@ -82,8 +85,10 @@ record ClientActivity(
         Set<String> working = new TreeSet<>();
         boolean hasUnknownSender = false;
         for (NodeInterval node : intervals) {
-            List<String> senders = node.listWorking(isWaived.negate());
-            Map<String, Long> counted = node.countRequests(senders.isEmpty() ? scanned : Set.of(), prepared);
+            List<String> senders = node.listWorking(isWaived.negate(), 0);
+            boolean hasBusyClient =
+                    !node.listWorking(isWaived.negate(), METADATA_MESSAGES).isEmpty();
+            Map<String, Long> counted = node.countRequests(hasBusyClient ? Set.of() : scanned, prepared);
             long total = counted.values().stream().mapToLong(Long::longValue).sum();
             if (total > (senders.isEmpty() ? REQUESTS_PER_MESSAGE * node.countMessages(isWaived) : 0)) {
                 counted.forEach((table, count) -> requests.merge(table, count, Long::sum));
@@ -130,11 +135,12 @@ record ClientActivity(
             return increase;
         }
 
-        List<String> listWorking(Predicate<ConnectedClient> filter) {
+        List<String> listWorking(Predicate<ConnectedClient> filter, long toleratedMessages) {
             Duration length = Duration.between(before.taken(), now.taken());
             return now.clients().stream()
                     .filter(client -> !client.isTool() && filter.test(client))
-                    .filter(client -> client.hasWorkedSince(before.findClient(client.name()), length))
+                    .filter(client ->
+                            client.extraMessagesSince(before.findClient(client.name()), length) > toleratedMessages)
                     .map(ConnectedClient::name)
                     .toList();
         }

@@ -16,7 +16,7 @@ final class ClientMessages {
 
     static final String COMPARISON_BLIND_SPOT =
             "Convoy's comparison scans tables too. From a scan of a table until it has had no read for two minutes, its reads count only if a"
-                    + " client was connected at a sample and had sent more than heartbeats. Writes always count.";
+                    + " client was connected at a sample and had sent far more than heartbeats. Writes always count.";
 
     private static final int MOST_LISTED = 5;
 

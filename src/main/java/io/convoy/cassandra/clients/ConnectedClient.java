@@ -43,11 +43,11 @@ record ConnectedClient(
                 .orElse(messages);
     }
 
-    /** Whether it has sent more than logins and heartbeats explain. */
-    boolean hasWorkedSince(Optional<ConnectedClient> earlier, Duration interval) {
+    /** How many more messages it has sent than logins and heartbeats explain; negative if fewer. */
+    long extraMessagesSince(Optional<ConnectedClient> earlier, Duration interval) {
         int opened = Math.max(
                 0, connections - earlier.map(ConnectedClient::connections).orElse(0));
         long heartbeats = connections * (1 + interval.dividedBy(SHORTEST_HEARTBEAT));
-        return messagesSince(earlier) > heartbeats + (long) opened * MESSAGES_TO_CONNECT;
+        return messagesSince(earlier) - heartbeats - (long) opened * MESSAGES_TO_CONNECT;
     }
 }
