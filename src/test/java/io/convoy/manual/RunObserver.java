@@ -11,6 +11,7 @@ import java.net.URLConnection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.StreamSupport;
 
 /** Polls a cluster's run over HTTP, which costs less than starting the command line each second. */
 final class RunObserver {
@@ -41,6 +42,21 @@ final class RunObserver {
                 .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofMillis(500))
                 .until(this::explain, explanation -> explanation.contains(text));
+    }
+
+    /** Waits until the step whose id has this ending is under way or done; a short step may never be seen under way. */
+    void awaitBegun(String ending) {
+        await("the start of the step " + ending)
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> {
+                    String id = get("/runs?limit=1&cluster=" + cluster)
+                            .at("/items/0/id")
+                            .asText();
+                    return StreamSupport.stream(get("/runs/" + id).path("steps").spliterator(), false)
+                            .anyMatch(step -> step.path("id").asText().endsWith(ending)
+                                    && !step.path("status").asText().equals("PENDING"));
+                });
     }
 
     void awaitState(String state) {

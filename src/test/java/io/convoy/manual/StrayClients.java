@@ -44,7 +44,7 @@ final class StrayClients {
 
     /** The rebuild and the comparison take far longer than the job. */
     void runJobDuringTheRebuild(String newNode) {
-        run.awaitStep("-rebuild-europe-west3");
+        run.awaitBegun("-freeze-schema");
         runJob(newNode);
     }
 

@@ -54,6 +54,19 @@ class ReturnedClientsGuardTest {
     }
 
     @Test
+    void anIdlePoolThatRefreshesItsMetadataIsNotBlamedForTheComparison() {
+        cluster.oldNode.receive("shop", GOCQL, 3);
+        cluster.newNode.receive("shop", GOCQL, 3);
+        prove(OLD);
+        cluster.oldNode.scan();
+        cluster.oldNode.receive("shop", GOCQL, 20);
+        assertThat(check("withdraw-billing", 5)).isEmpty();
+
+        cluster.oldNode.serveReads("shop", GOCQL, 200);
+        assertThat(objectionNames(check("withdraw-shop", 5).orElseThrow())).contains("client:shop/gocql");
+    }
+
+    @Test
     void anHourlyReadAfterTheComparisonStopsTheWithdrawalUntilItIsAcknowledged() {
         prove(OLD);
         cluster.oldNode.scan();
