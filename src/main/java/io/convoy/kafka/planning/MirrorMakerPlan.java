@@ -79,7 +79,8 @@ public final class MirrorMakerPlan {
         findings.add(new Finding(
                 Severity.WARNING,
                 "exactly once",
-                "Every record is copied once, but offsets differ between the clusters: consumers get the"
+                "If MirrorMaker dies, consumers without isolation.level=read_committed get some copies twice."
+                        + " Offsets differ between the clusters: consumers get the"
                         + " last records that"
                         + " they read before their switch again, and may see part of a transaction.",
                 "Consumers that cannot tolerate this must keep track of what they have processed."));

@@ -158,7 +158,7 @@ public record MirrorSettings(TwoClusterMigration move) {
         // Brokers take requests of 100 MiB; topics say themselves how large their records may be.
         properties.put(to + "max.request.size", MEBIBYTE * 96 + "");
         properties.put(to + "buffer.memory", MEBIBYTE * 128 + "");
-        // Records are copied in one transaction with the note that they were: one that dies copies nothing twice.
+        // Records are copied in one transaction with the note that they were: one that dies commits nothing twice.
         // With one transaction for each fetch the notes would soon be more than the records.
         properties.put(move.destination() + ".exactly.once.source.support", "enabled");
         properties.put(flow + "transaction.boundary", "interval");

@@ -284,7 +284,11 @@ class MirrorMakerIT {
         assertThat(report.lost()).as(witness.lacking(topic)).isZero();
         assertThat(report.undelivered()).isZero();
         assertThat(report.errors()).isZero();
-        assertThat(report.duplicated())
+        // A worker that is killed within a transaction leaves aborted copies, which only read_committed hides.
+        PairWitness.Report committed =
+                witness.report(List.of(witness.holdingCommitted(DESTINATION.bootstrapServers())));
+        assertThat(committed.lost()).isZero();
+        assertThat(committed.duplicated())
                 .as("although MirrorMaker was killed, and restarted")
                 .isZero();
         assertThat(report.redelivered())

@@ -136,6 +136,11 @@ public final class PairWitness implements AutoCloseable {
         return new Holding(TopicReading.whole(new KafkaRoute(bootstrapServers), TOPIC));
     }
 
+    /** The same without the records of aborted transactions. */
+    public Holding holdingCommitted(String bootstrapServers) {
+        return new Holding(TopicReading.committed(new KafkaRoute(bootstrapServers), TOPIC));
+    }
+
     /** A topic's records at one moment. */
     public static final class Holding {
 
