@@ -59,7 +59,8 @@ public final class DrainedClusterGuard implements DeletionGuard {
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
         String datacenter = findDatacenter(step, run).orElseThrow();
-        boolean mayHoldData = datacenter.equals(run.source()) || DestinationInUse.isNoted(context.notes());
+        boolean mayHoldData = datacenter.equals(run.source())
+                || TwoClusterRun.mayDestinationHoldData(position.plan(), context.notes());
         return step instanceof RetireNodes retire
                 ? teardown.check(retire, mayHoldData, context, () -> prove(datacenter, run, context))
                 : prove(datacenter, run, context);

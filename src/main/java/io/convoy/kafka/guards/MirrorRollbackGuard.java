@@ -62,7 +62,10 @@ public final class MirrorRollbackGuard implements DeletionGuard {
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
         return teardown.check(
-                (RetireNodes) step, DestinationInUse.isNoted(context.notes()), context, () -> prove(run, context));
+                (RetireNodes) step,
+                TwoClusterRun.mayDestinationHoldData(position.plan(), context.notes()),
+                context,
+                () -> prove(run, context));
     }
 
     private Optional<Outcome> prove(TwoClusterRun run, StepContext context) {

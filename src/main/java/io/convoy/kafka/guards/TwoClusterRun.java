@@ -1,9 +1,12 @@
 package io.convoy.kafka.guards;
 
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.twoclusters.MirrorSettings;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KafkaStep;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
@@ -27,6 +30,12 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
                         topics.destination(),
                         quiet.apart(),
                         findFirst(plan, TranslateGroups.class).map(TranslateGroups::prefix))));
+    }
+
+    /** A plan without measurements is from a release that kept no notes, so its destination always counts as used. */
+    static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
+        return DestinationInUse.isNoted(notes)
+                || findFirst(plan, KafkaStep.MeasureOffsets.class).isEmpty();
     }
 
     boolean isMirrored() {
