@@ -63,7 +63,6 @@ record Evidence(
     private static final Set<String> CHECKS = Set.of(
             "preflight",
             "check-consistency",
-            "check-empty-datacenter",
             "verify-settings",
             "check-ownership",
             "check-seeds",
