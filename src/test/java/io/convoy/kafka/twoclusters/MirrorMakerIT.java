@@ -188,13 +188,12 @@ class MirrorMakerIT {
     @Test
     @Order(4)
     void aPartOfItThatGivesUpWhileItsProcessRunsIsToldAndStartedAgain() throws Exception {
-        side(TO).configure(Map.of(LARGE, Map.of("max.message.bytes", "1000")));
-        sendLarge();
+        sendRecordThatTheDestinationRefuses();
         MirrorTopics step = steps.apply("still-mirroring", MirrorTopics.class);
 
         Optional<MirrorFailure> failure = await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> side(TO).mirror(FROM).failure(), Optional::isPresent);
+                .until(MirrorMakerIT::findFailureOrProvokeItAgain, Optional::isPresent);
         assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");
         rig.until(mirror(), step, says("RecordTooLargeException"));
         // It starts by configuring topics as they are in the source.
@@ -295,6 +294,22 @@ class MirrorMakerIT {
                 .as("what was announced, and what MirrorMaker had not copied yet when it was counted: some"
                         + " seconds' records")
                 .isLessThanOrEqualTo(announced + 500);
+    }
+
+    private static void sendRecordThatTheDestinationRefuses() throws Exception {
+        side(TO).configure(Map.of(LARGE, Map.of("max.message.bytes", "1000")));
+        sendLarge();
+    }
+
+    /** A connector that restarts after the previous test's rebalance restores the topic's limit, and the record gets through. */
+    private static Optional<MirrorFailure> findFailureOrProvokeItAgain() throws Exception {
+        Optional<MirrorFailure> failure = side(TO).mirror(FROM).failure();
+        PartitionId partition = new PartitionId(LARGE, 0);
+        long copied = side(TO).mirror(FROM).offsets().of(partition).orElse(0L);
+        if (failure.isEmpty() && copied >= side(FROM).reading().log(partition).end()) {
+            sendRecordThatTheDestinationRefuses();
+        }
+        return failure;
     }
 
     private static boolean witnessIsCopiedBeyond(Map<PartitionId, LogSpan> written) {
