@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LabProvisioner implements Provisioner {
 
-    private static final int ATTEMPTS = 3;
+    private static final int ATTEMPTS = 5;
     private static final Duration AT_HAND = Duration.ofMillis(500);
     private static final Duration POLITE_END = Duration.ofSeconds(5);
 

@@ -121,7 +121,7 @@ final class CassandraCommand {
                 "logback.configurationFile=" + files.logback(),
                 "cassandra-foreground=yes",
                 "cassandra.skip_wait_for_gossip_to_settle=0",
-                "cassandra.ring_delay_ms=1000",
+                "cassandra.ring_delay_ms=2000",
                 // Twice the ring delay if unset. A peer that is still starting would then be forgotten after one silent
                 // second, together with the version that it speaks, and get no schema change any more.
                 "cassandra.gossip_quarantine_delay_ms=20000",

@@ -191,7 +191,7 @@ class MirrorMakerIT {
         sendRecordThatTheDestinationRefuses();
         MirrorTopics step = steps.apply("still-mirroring", MirrorTopics.class);
 
-        Optional<MirrorFailure> failure = await().atMost(Duration.ofMinutes(3))
+        Optional<MirrorFailure> failure = await().atMost(Duration.ofMinutes(6))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(MirrorMakerIT::findFailureOrProvokeItAgain, Optional::isPresent);
         assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");

@@ -52,7 +52,7 @@ class CassandraCommandTest {
     void aNodesOwnPropertyComesAfterTheLabs() throws IOException {
         String arguments = arguments(Optional.empty());
 
-        assertThat(arguments.indexOf("ring_delay_ms=5000")).isGreaterThan(arguments.indexOf("ring_delay_ms=1000"));
+        assertThat(arguments.indexOf("ring_delay_ms=5000")).isGreaterThan(arguments.indexOf("ring_delay_ms=2000"));
     }
 
     @Test
