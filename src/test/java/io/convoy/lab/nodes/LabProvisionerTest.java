@@ -47,7 +47,7 @@ class LabProvisionerTest {
         StoredFile.replace(node.directory().launch(), Launch.intended("orders/n1", 1));
         assertThat(provisioner().look(order("cassandra"))).isInstanceOf(ProvisionState.Underway.class);
 
-        StoredFile.replace(node.directory().launch(), Launch.intended("orders/n1", 3));
+        StoredFile.replace(node.directory().launch(), Launch.intended("orders/n1", 5));
         assertThat(provisioner().look(order("cassandra"))).isInstanceOf(ProvisionState.Failed.class);
     }
 
