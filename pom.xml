@@ -42,6 +42,7 @@
     <!-- Maven 3.8.7 binds plug-ins that fail on JDK 17; these do not. -->
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <surefire.version>3.5.4</surefire.version>
+    <build-helper.version>3.6.0</build-helper.version>
     <spotless.version>3.6.0</spotless.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <!-- The last Error Prone that runs on JDK 17. -->
@@ -181,16 +182,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>eu.maveniverse.maven.mima</groupId>
-      <artifactId>context</artifactId>
-      <version>${mima.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima.runtime</groupId>
-      <artifactId>standalone-static</artifactId>
-      <version>${mima.version}</version>
-    </dependency>
-    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <exclusions>
@@ -261,14 +252,6 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.maven.resolver</groupId>
-      <artifactId>maven-resolver-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.maven.resolver</groupId>
-      <artifactId>maven-resolver-util</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
@@ -463,6 +446,81 @@
 
   <profiles>
     <profile>
+      <!-- -Dimage builds the application of the container image: no lab, no demo and no Maven resolver. It has its own
+           directory, which is the only one that docker/ reads. The tests need the lab, so this build skips them. -->
+      <id>image</id>
+      <activation>
+        <property>
+          <name>image</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/image</directory>
+      </build>
+    </profile>
+    <profile>
+      <!-- Every other build adds src/lab, which downloads and starts servers for the demo and the tests. -->
+      <id>lab</id>
+      <activation>
+        <property>
+          <name>!image</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>eu.maveniverse.maven.mima</groupId>
+          <artifactId>context</artifactId>
+          <version>${mima.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>eu.maveniverse.maven.mima.runtime</groupId>
+          <artifactId>standalone-static</artifactId>
+          <version>${mima.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.maven.resolver</groupId>
+          <artifactId>maven-resolver-api</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.maven.resolver</groupId>
+          <artifactId>maven-resolver-util</artifactId>
+        </dependency>
+      </dependencies>
+      <build>
+        <!-- Overrides the profile above, so that a build with both profiles cannot write the lab to target/image. -->
+        <directory>${project.basedir}/target</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>${build-helper.version}</version>
+            <executions>
+              <execution>
+                <id>add-lab</id>
+                <goals>
+                  <goal>add-source</goal>
+                  <goal>add-resource</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/lab/java</source>
+                  </sources>
+                  <resources>
+                    <resource>
+                      <directory>src/lab/resources</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- All unit tests: those without a Quarkus on both cores, then the others in one JVM, which shares its Quarkus. -->
       <id>all-tests</id>
       <activation>
@@ -606,7 +664,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.0</version>
+            <version>${build-helper.version}</version>
             <executions>
               <execution>
                 <goals>
@@ -639,6 +697,11 @@
             <version>${spotless.version}</version>
             <configuration>
               <java>
+                <includes>
+                  <include>src/main/java/**/*.java</include>
+                  <include>src/lab/java/**/*.java</include>
+                  <include>src/test/java/**/*.java</include>
+                </includes>
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
                 </palantirJavaFormat>

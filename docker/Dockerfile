@@ -1,6 +1,7 @@
 # Convoy in a container. Build the application first, then the image, both in the repository's root:
-#   mvn -B -ntp -DskipTests package
+#   mvn -B -ntp -Dimage package
 #   docker build -f docker/Dockerfile -t convoy .
+# Only -Dimage writes target/image; that build omits the lab, the demo and the Maven resolver.
 # Any image with a Java 17 or later and a shell will do as base; Convoy's own PostgreSQL needs one with glibc.
 ARG BASE=eclipse-temurin:17-jre
 FROM ${BASE}
@@ -10,10 +11,10 @@ LABEL org.opencontainers.image.title="Convoy" \
       org.opencontainers.image.licenses="Apache-2.0"
 
 # What changes least comes first, so that a new version sends only its last layers.
-COPY target/quarkus-app/lib/ /convoy/lib/
-COPY target/quarkus-app/quarkus/ /convoy/quarkus/
-COPY target/quarkus-app/quarkus-run.jar /convoy/
-COPY target/quarkus-app/app/ /convoy/app/
+COPY target/image/quarkus-app/lib/ /convoy/lib/
+COPY target/image/quarkus-app/quarkus/ /convoy/quarkus/
+COPY target/image/quarkus-app/quarkus-run.jar /convoy/
+COPY target/image/quarkus-app/app/ /convoy/app/
 
 # Convoy writes to CONVOY_HOME and /tmp only; the root file system can be read-only.
 ENV CONVOY_HOME=/var/lib/convoy/home

@@ -1,7 +1,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <!-- Convoy's image without Docker, from what the build has left in target/quarkus-app: see docs/kubernetes.md. -->
+  <!-- Convoy's image without Docker, from what `mvn -Dimage package` writes to target/image: see docs/kubernetes.md. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.convoy</groupId>
   <artifactId>convoy-image</artifactId>
@@ -9,11 +9,11 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <application>${project.basedir}/../target/quarkus-app</application>
+    <application>${project.basedir}/../target/image/quarkus-app</application>
   </properties>
 
   <build>
-    <directory>${project.basedir}/../target/image</directory>
+    <directory>${project.basedir}/../target/jib</directory>
     <resources>
       <resource>
         <directory>${project.basedir}/..</directory>

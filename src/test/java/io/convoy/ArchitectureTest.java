@@ -243,6 +243,7 @@ class ArchitectureTest {
                 || type.isAssignableTo(Throwable.class)
                 || type.isAnnotatedWith(ConfigMapping.class)
                 || type.isAssignableTo(OASFilter.class)
+                || type.isAssignableTo("io.convoy.cli.commands.OptionalCommand")
                 || type.tryGetMethod("main", String[].class).isPresent();
     }
 

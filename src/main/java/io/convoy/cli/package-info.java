@@ -1,4 +1,4 @@
-/** The command line: an HTTP client of the API, the server's start, and the demo. */
+/** The command line: an HTTP client of the API, and the server's start. */
 @NullMarked
 package io.convoy.cli;
 

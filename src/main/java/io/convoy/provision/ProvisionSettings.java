@@ -11,7 +11,7 @@ import java.util.Optional;
 @ConfigMapping(prefix = "convoy.provision")
 public interface ProvisionSettings {
 
-    /** The provisioner of clusters that name none: {@code manual}, {@code command}, {@code lab} or a named one. */
+    /** The provisioner of clusters that name none: {@code manual}, {@code command} or a named one. */
     @WithDefault("manual")
     String adapter();
 

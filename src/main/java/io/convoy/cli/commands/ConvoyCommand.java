@@ -6,6 +6,7 @@ import io.convoy.base.Refusal;
 import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.steering.SteeringCommands;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -18,7 +19,6 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "",
         subcommands = {
-            DemoCommand.class,
             UpCommand.class,
             CompletionCommand.class,
             ImportCommand.class,
@@ -48,6 +48,7 @@ final class ConvoyCommand implements Runnable {
 
     static CommandLine commandLine() {
         CommandLine convoy = new CommandLine(new ConvoyCommand());
+        ServiceLoader.load(OptionalCommand.class).forEach(convoy::addSubcommand);
         SteeringCommands.addTo(convoy);
         convoy.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, new CommandGroups());
         return convoy.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(ConvoyCommand::failed);

@@ -41,8 +41,4 @@ public record ConvoyHome(Path directory) {
     Path postgresPassword() {
         return directory.resolve("postgresql.pgpass");
     }
-
-    Path lab() {
-        return directory.resolve("lab");
-    }
 }
