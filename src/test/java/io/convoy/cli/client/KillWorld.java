@@ -18,11 +18,19 @@ import java.util.concurrent.Executors;
 /** Everything outside Convoy on which its steps have effects, and which counts them: a webhook's receiver and a node maker. */
 public final class KillWorld implements AutoCloseable {
 
-    /** Makes or discards a node if it is not made or discarded yet, notes that it did, and answers when it may. */
+    /**
+     * A provisioner that creates or deletes each node once, records that effect, and delays its answer while the node is held.
+     * {@code look} only reads, so it is neither recorded nor held.
+     */
     private static final String MAKER = """
             #!/bin/sh
             order=$(cat)
             node=$(printf '%s' "$order" | sed 's/.*"node":"\\([^"]*\\)".*/\\1/')
+            if [ "$1" = look ]; then
+              if [ -e "$(dirname "$0")/retire-$node" ]; then echo '{"state": "absent"}'
+              else echo '{"state": "present", "address": "127.0.7.1"}'; fi
+              exit
+            fi
             if mkdir "$(dirname "$0")/$1-$node" 2>/dev/null; then echo "$1 $node" >> "$(dirname "$0")/effects"; fi
             while [ -e "$(dirname "$0")/hold-$node" ]; do sleep 0.1; done
             case "$1" in

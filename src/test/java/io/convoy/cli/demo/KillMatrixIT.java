@@ -257,7 +257,7 @@ class KillMatrixIT {
         } else if (cell.kind().acts()) {
             assertThat(world.effects().stream().filter(effect -> effect.endsWith(" " + cell.node())))
                     .as("%s", cell)
-                    .hasSize(1);
+                    .containsExactly((cell.kind() == KillKind.RETIRE ? "retire " : "provide ") + cell.node());
         }
     }
 
