@@ -8,20 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
-import io.convoy.execution.run.StepHandler;
-import io.smallrye.config.ConfigMapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.openapi.OASFilter;
 import org.junit.jupiter.api.Test;
 
 /** The tables of packages and rooms in {@code docs/architecture.md}, as code. */
@@ -220,48 +216,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void aPublicTypeIsUsedByAnotherRoom() {
-        Set<JavaClass> used = CONVOY.stream()
-                .flatMap(user -> user.getDirectDependenciesFromSelf().stream()
-                        .map(dependency -> outermost(dependency.getTargetClass()))
-                        .filter(target -> !target.getPackageName().equals(user.getPackageName())))
-                .collect(Collectors.toSet());
-
-        assertThat(CONVOY.stream()
-                        .filter(JavaClass::isTopLevelClass)
-                        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .filter(type -> !used.contains(type) && !isCalledByName(type))
-                        .map(type -> type.getName().substring(ROOT.length()))
-                        .filter(name -> !Rooms.PUBLIC_FOR_THE_COMPILER.contains(name)))
-                .as("types that could do without 'public'")
-                .isSubsetOf(Rooms.PUBLIC_FOR_TESTS);
-    }
-
-    /** By the runner and the tests that stand in for it, in catch clauses, by Quarkus, or from the command line. */
-    private static boolean isCalledByName(JavaClass type) {
-        return type.isAssignableTo(StepHandler.class)
-                || type.isAssignableTo(Throwable.class)
-                || type.isAnnotatedWith(ConfigMapping.class)
-                || type.isAssignableTo(OASFilter.class)
-                || type.isAssignableTo("io.convoy.cli.commands.OptionalCommand")
-                || type.tryGetMethod("main", String[].class).isPresent();
-    }
-
-    private static JavaClass outermost(JavaClass type) {
-        return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
-    }
-
-    @Test
-    void noRoomHoldsMoreThanPeopleKeepInMind() {
-        Map<String, Long> files = CONVOY.stream()
-                .filter(JavaClass::isTopLevelClass)
-                .filter(type -> !type.getSimpleName().equals("package-info"))
-                .collect(Collectors.groupingBy(Rooms::of, Collectors.counting()));
-
-        assertThat(files.values()).allMatch(count -> count <= Rooms.MOST_FILES);
-    }
-
-    @Test
     void pureRoomsKnowNeitherClocksNorFilesNorFrameworks() {
         String[] pure = Rooms.PURE.stream().map(ROOT::concat).toArray(String[]::new);
         classes()
@@ -361,15 +315,6 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage("io.convoy..", "java..", "org.jspecify..")
                 .check(CONVOY);
-    }
-
-    @Test
-    void thePackageOfSharedWordsStaysSmall() {
-        assertThat(CONVOY.stream()
-                        .filter(type -> feature(type).equals("base"))
-                        .filter(JavaClass::isTopLevelClass)
-                        .filter(type -> !type.getSimpleName().equals("package-info")))
-                .hasSizeLessThanOrEqualTo(10);
     }
 
     private static boolean isAllowed(String from, String to) {

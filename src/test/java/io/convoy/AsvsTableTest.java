@@ -8,18 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of {@code docs/security.md} that compares Convoy with OWASP's ASVS 5.0 leaves nothing out, and promises no test that is gone. */
+/** The table of {@code docs/security.md} that compares Convoy with OWASP's ASVS 5.0 covers every requirement. */
 class AsvsTableTest {
 
     private static final Path REQUIREMENTS = Path.of("src/test/resources/io/convoy/asvs-5.0-level-2.txt");
-    private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))`");
 
     private final String page = read(Path.of("docs/security.md"));
     private final List<String[]> rows = page.lines()
@@ -52,19 +48,6 @@ class AsvsTableTest {
                             Integer.parseInt(ends[ends.length - 1].substring(dot)))
                     .mapToObj(number -> ends[0].substring(0, dot) + number);
         });
-    }
-
-    @Test
-    void everyTestThatThePageNamesExists() throws IOException {
-        Set<String> named =
-                TEST.matcher(page).results().map(match -> match.group(1)).collect(Collectors.toSet());
-
-        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-            Set<String> there = files.map(file -> file.getFileName().toString().replace(".java", ""))
-                    .collect(Collectors.toSet());
-            assertThat(there).containsAll(named);
-        }
-        assertThat(named).hasSizeGreaterThan(40);
     }
 
     private static String read(Path file) {

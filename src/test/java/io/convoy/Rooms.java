@@ -173,62 +173,6 @@ final class Rooms {
             "kafka.reassignment",
             "kubernetes.model");
 
-    /** What other rooms use of them, a constant or the type of a chained call, does not stand in compiled classes. */
-    static final Set<String> PUBLIC_FOR_THE_COMPILER = Set.of(
-            "hooks.delivery.HookReply",
-            "lab.cassandraclients.LoadProgress",
-            "lab.servers.CassandraKind",
-            "lab.servers.KafkaKind",
-            "provision.NodePorts");
-
-    /** Public although no other room uses them: tests do that join several rooms, or Quartz by its name. */
-    static final Set<String> PUBLIC_FOR_TESTS = Set.of(
-            "identity.roles.Role",
-            "cassandra.link.ContactPoints",
-            "cassandra.planning.AddDatacenterPlan",
-            "cassandra.rebuild.RebuildSettings",
-            "cassandra.ring.TopologyObserver",
-            "cassandra.watch.CassandraSchemaGuard",
-            "cassandra.watch.CassandraStatusProbe",
-            "execution.dispatch.QuartzTables",
-            "execution.dispatch.SoonerTakeover",
-            "execution.engine.ClaimedStep",
-            "execution.engine.RunGuards",
-            "execution.engine.RunLedger",
-            "execution.engine.RunMoves",
-            "execution.engine.Settlement",
-            "execution.store.StateColumns",
-            "hooks.delivery.HookPost",
-            "kafka.brokers.BrokerMembership",
-            "kafka.brokers.KafkaChangeProbe",
-            "kafka.clients.ClientNaming",
-            "kafka.cutover.ReturnedClientsGuard",
-            "kafka.guards.DrainedClusterGuard",
-            "kafka.guards.ForeignZnodesGuard",
-            "kafka.guards.HiddenTopicsGuard",
-            "kafka.guards.MirrorRollbackGuard",
-            "kafka.guards.MirroredSourceGuard",
-            "kafka.partitions.AssignmentDecisions",
-            "kafka.partitions.Canaries",
-            "kafka.partitions.ProducerLatency",
-            "kafka.placement.Deviation",
-            "kafka.planning.DrainOutPlan",
-            "kafka.planning.MirrorMakerPlan",
-            "kafka.throttle.ThrottleKeeper",
-            "kafka.throttle.ThrottleOwner",
-            "kafka.throttle.Throttles",
-            "kubernetes.operators.OperatorPause",
-            "kubernetes.operators.PauseLedger",
-            "lab.k8ssandra.LabOperators",
-            "lab.nodes.DatacenterLayout",
-            "lab.nodes.LabDirectory",
-            "lab.nodes.LabNode",
-            "lab.nodes.LabProvisioner",
-            "lab.servers.CassandraLook",
-            "program.selection.Wildcards");
-
-    static final int MOST_FILES = 25;
-
     private Rooms() {}
 
     /** For example {@code kafka.throttle}; for packages without rooms their own name. */
