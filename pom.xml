@@ -54,6 +54,8 @@
     <!-- .ci/full gives each of its lanes its own. -->
     <it.directory>target</it.directory>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
+    <!-- The migrations of the default build often wait for servers, so they run side by side. They share no address and no directory. -->
+    <it.forks>2</it.forks>
     <argLine/>
   </properties>
 
@@ -533,6 +535,11 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- The console gets totals and failures; target/surefire-reports has the rest. A test that is named prints as usual. -->
+              <redirectTestOutputToFile>true</redirectTestOutputToFile>
+              <printSummary>false</printSummary>
+            </configuration>
             <executions>
               <execution>
                 <id>default-test</id>
@@ -573,6 +580,8 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <argLine>@{argLine} ${tests.jvm}</argLine>
+              <forkCount>${it.forks}</forkCount>
+              <redirectTestOutputToFile>true</redirectTestOutputToFile>
             </configuration>
           </plugin>
         </plugins>
@@ -582,6 +591,7 @@
       <!-- Every claim about real servers that the default build leaves out, and nothing that it has shown. -->
       <id>full</id>
       <properties>
+        <it.forks>1</it.forks>
         <sbom.phase>package</sbom.phase>
       </properties>
       <build>
@@ -613,6 +623,7 @@
       <!-- A million simulated programs, a hundred thousand attacks on the API, and every kind of step killed at the commit of its outcome: takes hours. -->
       <id>nightly</id>
       <properties>
+        <it.forks>1</it.forks>
         <tests.jvm>-XX:+UseParallelGC</tests.jvm>
         <sbom.phase>package</sbom.phase>
       </properties>
@@ -702,10 +713,10 @@
                   <include>src/lab/java/**/*.java</include>
                   <include>src/test/java/**/*.java</include>
                 </includes>
+                <!-- It also removes unused imports. -->
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>
