@@ -40,7 +40,8 @@ final class Rooms {
             execution.dispatch        turns engine
             execution.watch           run store turns
             execution.latency         run store
-            execution.steps           run guard store
+            execution.lease           run store
+            execution.steps           run guard store lease
             identity.roles
             identity.tokens           roles
             program.selection

@@ -1,17 +1,56 @@
 package io.convoy.cassandra.leases;
 
+import io.convoy.base.ClusterName;
+import io.convoy.execution.lease.LeaseKind;
+import io.convoy.execution.lease.LeaseKind.Held;
 import io.convoy.inventory.model.Cluster;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
-/** Gives back settings of one kind when nobody is left to do so. */
-public interface Lender {
+/** A kind of lease that is stored in {@link Leases}. All settings of one run are restored together. */
+public abstract class Lender implements LeaseKind<List<Lease>> {
 
-    /** Whether settings of this kind are still needed while their run stands still. */
-    boolean outlastsAPause();
+    protected final Leases leases;
+    private final String description;
 
-    /** Those of these leases that are its own. */
-    List<Lease> own(List<Lease> leases);
+    protected Lender(Leases leases, String description) {
+        this.leases = leases;
+        this.description = description;
+    }
+
+    /** Selects the leases of this kind. */
+    public abstract List<Lease> own(List<Lease> all);
 
     /** Restores the originals and ends the leases, as far as their places can be reached. */
-    void giveBack(Cluster cluster, List<Lease> leases);
+    public abstract void giveBack(Cluster cluster, List<Lease> held);
+
+    @Override
+    public Job job() {
+        return Job.CASSANDRA_SETTINGS;
+    }
+
+    @Override
+    public List<ClusterName> listClusters() {
+        return leases.clusters();
+    }
+
+    @Override
+    public List<Held<List<Lease>>> read(ClusterName cluster) {
+        return own(leases.of(cluster)).stream().collect(Collectors.groupingBy(Lease::run)).entrySet().stream()
+                .map(ofRun -> new Held<>(Optional.of(ofRun.getKey()), description, ofRun.getValue()))
+                .toList();
+    }
+
+    @Override
+    public Optional<String> restore(Cluster cluster, List<Lease> held, BooleanSupplier isStillAbandoned) {
+        giveBack(cluster, held);
+        List<String> remaining = leases.of(cluster.name()).stream()
+                .filter(held::contains)
+                .map(Lease::place)
+                .distinct()
+                .toList();
+        return remaining.isEmpty() ? Optional.empty() : Optional.of("not restored on " + String.join(", ", remaining));
+    }
 }

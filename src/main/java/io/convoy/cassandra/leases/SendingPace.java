@@ -26,22 +26,21 @@ import java.util.stream.Collectors;
  * for hours is slowed down like this at once. The originals come back at the step's end, and when its run stands still.
  */
 @Singleton
-public class SendingPace implements Lender {
+public class SendingPace extends Lender {
 
     private static final long APART_NANOS = Duration.ofSeconds(10).toNanos();
     private static final double SAME = 0.01;
 
-    private final Leases leases;
     private final CassandraConnections links;
     private final Map<ClusterName, Long> lookedAt = new ConcurrentHashMap<>();
 
     public SendingPace(Leases leases, CassandraConnections links) {
-        this.leases = leases;
+        super(leases, "the streaming limits");
         this.links = links;
     }
 
     @Override
-    public boolean outlastsAPause() {
+    public boolean isNeededWhileIdle(Cluster cluster) {
         return false;
     }
 

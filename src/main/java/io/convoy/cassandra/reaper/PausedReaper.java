@@ -14,17 +14,16 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Which schedules and repairs of Reaper's Convoy has paused: on record before, and until they go on. */
+/** Which schedules and repairs of Reaper's Convoy has paused: on record before, and until they go on. They stay paused while the run is idle, because repairs would disturb a half-finished migration. */
 @Singleton
-class PausedReaper implements Lender {
+class PausedReaper extends Lender {
 
     private static final String PLACE = "reaper";
 
-    private final Leases leases;
     private final CassandraConnections links;
 
     PausedReaper(Leases leases, CassandraConnections links) {
-        this.leases = leases;
+        super(leases, "the paused repairs");
         this.links = links;
     }
 
@@ -71,12 +70,6 @@ class PausedReaper implements Lender {
             leases.end(cluster.name(), List.of(lease));
         });
         return held.size();
-    }
-
-    /** Repairs would get in the way of what is half done. */
-    @Override
-    public boolean outlastsAPause() {
-        return true;
     }
 
     @Override

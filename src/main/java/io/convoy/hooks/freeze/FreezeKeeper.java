@@ -9,47 +9,48 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.jboss.logging.Logger;
 
-/** Keeps standing freezes up on nodes that restart or join, and ends those that nobody is left to end. */
+/** Enforces freezes on nodes that restart or join, and releases the freezes that their runs have abandoned. */
 @ApplicationScoped
-class FreezeKeeper {
+public class FreezeKeeper {
 
     private static final Logger LOG = Logger.getLogger(FreezeKeeper.class);
 
     private final FreezeLedger book;
     private final GuardedNodes nodes;
     private final SchemaFreezes freezes;
-    private final FreezeOwner owner;
+    private final OriginalStore originals;
     private final ClusterLock lock;
 
-    FreezeKeeper(FreezeLedger book, GuardedNodes nodes, SchemaFreezes freezes, FreezeOwner owner, ClusterLock lock) {
+    FreezeKeeper(
+            FreezeLedger book, GuardedNodes nodes, SchemaFreezes freezes, OriginalStore originals, ClusterLock lock) {
         this.book = book;
         this.nodes = nodes;
         this.freezes = freezes;
-        this.owner = owner;
+        this.originals = originals;
         this.lock = lock;
     }
 
-    /** Does for one freeze what it needs now; does nothing where somebody else is at work on the cluster's nodes. */
-    public void tend(Cluster cluster, SchemaFreeze freeze) {
-        if (!owner.stillNeeds(freeze.run())) {
-            releaseOrphan(cluster, freeze);
-        } else if (freeze.state() == FreezeState.ENFORCED) {
+    /**
+     * Enforces the freeze on nodes that lack it.
+     *
+     * @param isPastFreezeStep whether the run already relies on the freeze, as it does after an override of the freeze step
+     */
+    public void maintain(Cluster cluster, SchemaFreeze freeze, boolean isPastFreezeStep) {
+        if (freeze.state() == FreezeState.ENFORCED) {
             lock.nodesIfFree(cluster.name(), () -> keep(cluster));
-        } else if (freeze.state() == FreezeState.REQUESTED && owner.isPastFreezeStep(freeze.run())) {
+        } else if (freeze.state() == FreezeState.REQUESTED && isPastFreezeStep) {
             freezes.enforce(cluster, freeze.run());
         }
     }
 
-    private void releaseOrphan(Cluster cluster, SchemaFreeze freeze) {
-        FreezeProgress progress = freezes.release(
+    public FreezeProgress releaseAbandoned(Cluster cluster, SchemaFreeze freeze) {
+        return freezes.release(
                 cluster, freeze.run(), "its run has ended or has passed the step that releases the freeze");
-        if (progress.isReached()) {
-            LOG.infof("Released the schema freeze of cluster %s, left behind by run %s", cluster.name(), freeze.run());
-        } else {
-            LOG.warnf(
-                    "The schema freeze of cluster %s, left behind by run %s, could not be released yet: %s",
-                    cluster.name(), freeze.run(), progress.describe());
-        }
+    }
+
+    /** Lists the clusters with nodes that could not be reached when their freeze ended. */
+    public List<ClusterName> listClustersWithLeftovers() {
+        return originals.clustersLeftOver();
     }
 
     /** Binds nodes that are not bound; answers which. */

@@ -57,6 +57,10 @@ public class OperatorFreezes {
         this.clock = clock;
     }
 
+    public List<ClusterName> listClusters() {
+        return ledger.listClusters();
+    }
+
     public Optional<OperatorFreeze> find(ClusterName cluster) {
         return ledger.find(cluster);
     }
@@ -112,7 +116,7 @@ public class OperatorFreezes {
     }
 
     /** Enforces the freeze on nodes that lack it, or ends it if its time is over. Skips a cluster whose nodes are being changed. */
-    void tend(Cluster cluster) {
+    public void tend(Cluster cluster) {
         lock.nodesIfFree(cluster.name(), () -> reconcile(cluster));
     }
 

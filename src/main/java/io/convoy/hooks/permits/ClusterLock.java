@@ -1,6 +1,7 @@
 package io.convoy.hooks.permits;
 
 import io.convoy.base.ClusterName;
+import io.convoy.database.AdvisoryLocks;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -50,14 +51,7 @@ public class ClusterLock {
 
     /** The same, but empty at once when somebody else is at it. */
     public <T> Optional<T> nodesIfFree(ClusterName cluster, Callable<T> work) {
-        return inTransaction(() -> isFree(cluster) ? Optional.of(work.call()) : Optional.empty());
-    }
-
-    private boolean isFree(ClusterName cluster) {
-        Object taken = entities.createNativeQuery("select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
-                .setParameter("key", nodesKey(cluster))
-                .getSingleResult();
-        return Boolean.TRUE.equals(taken);
+        return AdvisoryLocks.tryWithLock(entities, nodesKey(cluster), LONGEST_WORK, work);
     }
 
     private static String nodesKey(ClusterName cluster) {

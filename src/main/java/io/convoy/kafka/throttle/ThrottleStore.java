@@ -3,8 +3,8 @@ package io.convoy.kafka.throttle;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
+import io.convoy.database.AdvisoryLocks;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -82,19 +82,8 @@ class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throt
                 Map.of("run", throttle.run().toString()));
     }
 
-    /** With an advisory lock of PostgreSQL, which ends with its transaction, also when its process dies. */
     @Override
     public <T> Optional<T> alone(ClusterName cluster, Callable<T> work) {
-        return QuarkusTransaction.requiringNew()
-                .timeout((int) LONGEST_WORK.toSeconds())
-                .call(() -> isFree(cluster) ? Optional.of(work.call()) : Optional.empty());
-    }
-
-    private boolean isFree(ClusterName cluster) {
-        Object taken = getEntityManager()
-                .createNativeQuery("select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
-                .setParameter("key", "convoy/kafka-throttle/" + cluster)
-                .getSingleResult();
-        return Boolean.TRUE.equals(taken);
+        return AdvisoryLocks.tryWithLock(getEntityManager(), "convoy/kafka-throttle/" + cluster, LONGEST_WORK, work);
     }
 }

@@ -3,8 +3,8 @@ package io.convoy.kubernetes.operators;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.RunId;
+import io.convoy.database.AdvisoryLocks;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -81,19 +81,8 @@ class PauseStore implements PanacheRepositoryBase<PauseRow, PauseRow.Key>, Pause
                         "replicas", pause.replicas()));
     }
 
-    /** With an advisory lock of PostgreSQL, which ends with its transaction, also when its process dies. */
     @Override
     public <T> Optional<T> alone(String deployment, Callable<T> work) {
-        return QuarkusTransaction.requiringNew()
-                .timeout((int) LONGEST_WORK.toSeconds())
-                .call(() -> isFree(deployment) ? Optional.of(work.call()) : Optional.empty());
-    }
-
-    private boolean isFree(String deployment) {
-        Object taken = getEntityManager()
-                .createNativeQuery("select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
-                .setParameter("key", "convoy/operator/" + deployment)
-                .getSingleResult();
-        return Boolean.TRUE.equals(taken);
+        return AdvisoryLocks.tryWithLock(getEntityManager(), "convoy/operator/" + deployment, LONGEST_WORK, work);
     }
 }

@@ -3,10 +3,14 @@ package io.convoy.execution.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.PostgresForTests;
+import io.convoy.TestClusters;
 import io.convoy.execution.engine.RunAbandonment;
+import io.convoy.execution.lease.LeaseReconciler;
 import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunRig;
+import io.convoy.hooks.freeze.SchemaFreezes;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Undo;
@@ -21,12 +25,21 @@ class AbandonedFreezeTest {
 
     private final RunRig.Parts parts;
     private final RunAbandonment abandonment;
-    private final RunsThatNeedAFreeze owner;
+    private final LeaseReconciler reconciler;
+    private final FreezeLeases leases;
+    private final SchemaFreezes freezes;
 
-    AbandonedFreezeTest(RunRig.Parts parts, RunAbandonment abandonment, RunsThatNeedAFreeze owner) {
+    AbandonedFreezeTest(
+            RunRig.Parts parts,
+            RunAbandonment abandonment,
+            LeaseReconciler reconciler,
+            FreezeLeases leases,
+            SchemaFreezes freezes) {
         this.parts = parts;
         this.abandonment = abandonment;
-        this.owner = owner;
+        this.reconciler = reconciler;
+        this.leases = leases;
+        this.freezes = freezes;
     }
 
     /** Only the rig knows this run's plan, so for the server it cannot be read. */
@@ -36,12 +49,17 @@ class AbandonedFreezeTest {
         RunRig rig = parts.begin(cluster -> RunRig.plan(cluster, List.of(freeze)));
         rig.scripts.script("freeze-schema", RunRig.waits());
         rig.advance();
-        assertThat(owner.stillNeeds(rig.run)).isTrue();
+        Cluster cluster =
+                TestClusters.moving("frozen-" + rig.run.value().toString().substring(0, 8));
+        freezes.request(cluster.name(), rig.run, "rebuild");
+        reconciler.reconcile(leases, cluster);
+        assertThat(freezes.find(cluster.name())).isPresent();
 
         Run abandoned = abandonment.abandon(rig.run, "given up", RunRig.ANN);
         rig.advance();
 
-        assertThat(owner.stillNeeds(rig.run)).isFalse();
+        reconciler.reconcile(leases, cluster);
+        assertThat(freezes.find(cluster.name())).isEmpty();
         assertThat(rig.scripts.calls()).hasSize(1);
         assertThat(abandonment.listLeftovers(abandoned))
                 .extracting(Leftover::step)

@@ -10,16 +10,27 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
+import io.convoy.execution.lease.AssumedLeaseHolders;
+import io.convoy.execution.lease.LeaseHolders;
+import io.convoy.execution.lease.LeaseKind;
+import io.convoy.execution.lease.LeaseReconciler;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.RunRig;
+import io.convoy.execution.run.RunState;
 import io.convoy.hooks.freeze.FreezeProgress.Enforced;
 import io.convoy.hooks.freeze.FreezeProgress.NotEnforced;
 import io.convoy.hooks.freeze.FreezeProgress.Released;
 import io.convoy.hooks.freeze.FreezeProgress.WaitingForPermits;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
+import io.convoy.hooks.permits.SchemaFreeze;
 import io.convoy.hooks.permits.SchemaPermission;
 import io.convoy.hooks.permits.SchemaPermissions;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Undo;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -27,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -68,7 +80,13 @@ class SchemaFreezeTest {
     FakeGuard guard;
 
     @Inject
-    FakeOwner owner;
+    AssumedLeaseHolders holders;
+
+    @Inject
+    LeaseReconciler reconciler;
+
+    @Inject
+    LeaseKind<SchemaFreeze> freezeLeases;
 
     @Inject
     ShiftedClock clock;
@@ -90,7 +108,7 @@ class SchemaFreezeTest {
     void release() {
         clock.reset();
         guard.up("10.0.0.2");
-        owner.runs(run);
+
         freezes.release(cluster, run);
         operatorFreezes.lift(cluster, OPERATOR);
     }
@@ -189,7 +207,7 @@ class SchemaFreezeTest {
         guard.node(name, "10.0.0.1", true);
         guard.node(name, "10.0.1.1", true);
 
-        keeper.tend(cluster, freezes.find(name).orElseThrow());
+        reconciler.reconcile(freezeLeases, cluster);
 
         assertThat(guard.dropsPass(name)).isFalse();
         freezes.release(cluster, run);
@@ -215,9 +233,9 @@ class SchemaFreezeTest {
     @Test
     void aFreezeWhoseRunIsGoneIsReleased() {
         freezes.advance(cluster, run, "rebuild");
-        owner.forgets(run);
+        holders.forget(run);
 
-        keeper.tend(cluster, freezes.find(name).orElseThrow());
+        reconciler.reconcile(freezeLeases, cluster);
 
         assertThat(freezes.find(name)).isEmpty();
         assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
@@ -227,9 +245,18 @@ class SchemaFreezeTest {
     void aFreezeWhoseStepWasOverriddenIsEnforcedOnTheNodesThatAnswer() {
         guard.down("10.0.0.2");
         freezes.request(name, run, "rebuild");
-        owner.overridesFreezeStep(run);
 
-        keeper.tend(cluster, freezes.find(name).orElseThrow());
+        ChangePlan plan = RunRig.plan(
+                name,
+                List.of(
+                        RunRig.step("freeze", new CassandraStep.FreezeSchema(List.of("old")), Undo.none("None.")),
+                        RunRig.step(
+                                "freeze-again", new CassandraStep.FreezeSchema(List.of("new")), Undo.none("None."))));
+        Position pastFreezeStep = new Position(plan, 1, RunState.Direction.FORWARD);
+
+        new LeaseReconciler(id ->
+                        Optional.of(new LeaseHolders.Holder(new RunState.Running(1), Optional.of(pastFreezeStep))))
+                .reconcile(freezeLeases, cluster);
 
         assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("false");
     }

@@ -3,7 +3,10 @@ package io.convoy.kafka.client;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.RunId;
+import io.convoy.execution.lease.LeaseHolders;
+import io.convoy.execution.lease.LeaseReconciler;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.inventory.model.Access;
@@ -37,8 +40,7 @@ import io.convoy.kafka.planning.MirrorMakerPlan;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.kafka.throttle.RememberedThrottles;
-import io.convoy.kafka.throttle.ThrottleKeeper;
-import io.convoy.kafka.throttle.ThrottleOwner;
+import io.convoy.kafka.throttle.ThrottleLeases;
 import io.convoy.kafka.throttle.Throttles;
 import io.convoy.kafka.throttle.Throttling;
 import io.convoy.lab.nodes.KafkaLayout;
@@ -261,9 +263,10 @@ public final class KafkaRig implements AutoCloseable {
         return ImpatientMover.of(links, settled, new Throttling(throttles), canaries, forGood);
     }
 
-    /** Has the throttle looked after once, as it is a few times a minute, when the run is believed to stand so. */
-    public void settleThrottle(ThrottleOwner.Standing standing) {
-        new ThrottleKeeper(throttles, new Throttling(throttles), run -> standing, links).settle(cluster);
+    /** Checks the throttle's lease once, as the monitor does, for a run in this state; empty stands for an unknown run. */
+    public void settleThrottle(Optional<RunState> state) {
+        new LeaseReconciler(run -> state.map(known -> new LeaseHolders.Holder(known, Optional.empty())))
+                .reconcile(new ThrottleLeases(throttles, new Throttling(throttles), links), cluster);
     }
 
     public KafkaView look() {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.ByteSize;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.kafka.client.KafkaRig;
 import io.convoy.kafka.client.LiveCluster;
@@ -172,8 +173,8 @@ class ThrottledMoveIT {
         assertThat(detail(outcome)).contains("throttled to 1MiB a second and broker");
         assertThat(rig.throttles().on(rig.cluster().name()))
                 .hasValueSatisfying(held -> assertThat(held.run()).isEqualTo(StepDriver.RUN));
-        rig.settleThrottle(ThrottleOwner.Standing.GOES_ON);
-        rig.settleThrottle(ThrottleOwner.Standing.RESTS);
+        rig.settleThrottle(Optional.of(new RunState.Running(0)));
+        rig.settleThrottle(Optional.of(new RunState.Running(0).paused("by the test")));
         assertThat(standing()).isNotEqualTo(OWNERS);
     }
 
@@ -225,7 +226,7 @@ class ThrottledMoveIT {
 
         // As the monitor does: what is read back too early from a broker that lags behind is looked at again.
         await().atMost(Duration.ofMinutes(3)).until(() -> {
-            rig.settleThrottle(ThrottleOwner.Standing.IS_OVER);
+            rig.settleThrottle(Optional.empty());
             return rig.throttles().throttled().isEmpty();
         });
 

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
+import io.convoy.execution.lease.LeaseHolders;
+import io.convoy.execution.lease.LeaseReconciler;
+import io.convoy.execution.run.RunState;
 import io.convoy.kubernetes.client.TestKubernetes;
+import io.convoy.kubernetes.client.TestSides;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.Operator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +82,25 @@ class OperatorPausesTest {
                 .as("nobody needs it any more")
                 .isEmpty();
         assertThat(replicas()).isEqualTo(2);
+    }
+
+    @Test
+    void theLeaseKeepsAnOperatorPausedForAnIdleRunAndRestoresItAfterTheRunHasEnded() {
+        OperatorPauseLeases leases = new OperatorPauseLeases(ledger, pauses, access -> kubernetes);
+        pauses.pause(kubernetes, OPERATOR, first, ORDERS);
+        scale(1);
+
+        reconcile(leases, new RunState.Running(0).paused("lunch"));
+        assertThat(replicas()).isZero();
+
+        reconcile(leases, new RunState.Abandoned("given up"));
+        assertThat(replicas()).isEqualTo(2);
+        assertThat(ledger.all()).isEmpty();
+    }
+
+    private static void reconcile(OperatorPauseLeases leases, RunState state) {
+        new LeaseReconciler(run -> Optional.of(new LeaseHolders.Holder(state, Optional.empty())))
+                .reconcile(leases, TestSides.orders());
     }
 
     private void scale(int replicas) {

@@ -1,0 +1,26 @@
+package io.convoy.database;
+
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.persistence.EntityManager;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** PostgreSQL advisory locks, which all instances share. A lock ends with its transaction, even if the process dies. */
+public final class AdvisoryLocks {
+
+    private AdvisoryLocks() {}
+
+    /** Does the work under the lock, in a new transaction. Returns empty at once if the lock is taken. */
+    public static <T> Optional<T> tryWithLock(EntityManager entities, String key, Duration timeout, Callable<T> work) {
+        return QuarkusTransaction.requiringNew()
+                .timeout((int) timeout.toSeconds())
+                .call(() -> {
+                    Object locked = entities.createNativeQuery(
+                                    "select pg_try_advisory_xact_lock(hashtextextended(:key, 0))")
+                            .setParameter("key", key)
+                            .getSingleResult();
+                    return Boolean.TRUE.equals(locked) ? Optional.of(work.call()) : Optional.empty();
+                });
+    }
+}

@@ -1,0 +1,93 @@
+package io.convoy.execution.lease;
+
+import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
+
+import io.convoy.base.ClusterName;
+import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasks;
+import io.convoy.execution.lease.LeaseKind.Job;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.store.InventoryStore;
+import io.quarkus.arc.All;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks all leases every few seconds. The job identities are stored in Quartz's tables and shared with older releases. */
+@ApplicationScoped
+class LeaseMonitor {
+
+    private record Task(Job job, ClusterName cluster) {
+        @Override
+        public String toString() {
+            return cluster + " (" + job + ")";
+        }
+    }
+
+    private final List<LeaseKind<?>> kinds;
+    private final LeaseReconciler reconciler;
+    private final InventoryStore inventory;
+    private final KeyedTasks<Task> tasks;
+
+    LeaseMonitor(
+            @All List<LeaseKind<?>> kinds,
+            LeaseReconciler reconciler,
+            InventoryStore inventory,
+            BackgroundWork background) {
+        this.kinds = kinds;
+        this.reconciler = reconciler;
+        this.inventory = inventory;
+        this.tasks = background.tasks("Checking the leases of");
+    }
+
+    @Scheduled(identity = "freezes", every = "{convoy.hooks.monitor-every:3s}", concurrentExecution = SKIP)
+    void checkFreezes() {
+        check(Job.FREEZES);
+    }
+
+    @Scheduled(identity = "freeze-leftovers", every = "{convoy.hooks.leftovers-every:10s}", concurrentExecution = SKIP)
+    void checkFreezeLeftovers() {
+        check(Job.FREEZE_LEFTOVERS);
+    }
+
+    @Scheduled(identity = "kafka-throttles", every = "{convoy.kafka.monitor-every:5s}", concurrentExecution = SKIP)
+    void checkKafkaThrottles() {
+        check(Job.KAFKA_THROTTLES);
+    }
+
+    @Scheduled(identity = "cassandra-leases", every = "{convoy.cassandra.leases-every:10s}", concurrentExecution = SKIP)
+    void checkCassandraSettings() {
+        check(Job.CASSANDRA_SETTINGS);
+    }
+
+    @Scheduled(
+            identity = "paused-operators",
+            every = "{convoy.kubernetes.monitor-every:10s}",
+            concurrentExecution = SKIP)
+    void checkPausedOperators() {
+        check(Job.PAUSED_OPERATORS);
+    }
+
+    /** The kinds of one job share a task per cluster, because they may need the same lock. */
+    private void check(Job job) {
+        Map<ClusterName, List<LeaseKind<?>>> kindsByCluster = new LinkedHashMap<>();
+        kinds.stream().filter(kind -> kind.job() == job).forEach(kind -> kind.listClusters()
+                .forEach(name -> kindsByCluster
+                        .computeIfAbsent(name, unused -> new ArrayList<>())
+                        .add(kind)));
+        kindsByCluster.forEach((name, leased) -> tasks.begin(new Task(job, name), () -> checkCluster(name, leased)));
+    }
+
+    private void checkCluster(ClusterName name, List<LeaseKind<?>> leased) {
+        Optional<Cluster> found = inventory.find(name);
+        LeaseReconciler.forEachIsolated(
+                leased,
+                kind -> found.ifPresentOrElse(
+                        cluster -> reconciler.reconcile(kind, cluster),
+                        () -> reconciler.reportMissingCluster(kind, name)));
+    }
+}

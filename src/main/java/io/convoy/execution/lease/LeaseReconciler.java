@@ -1,0 +1,111 @@
+package io.convoy.execution.lease;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.lease.LeaseHolders.Holder;
+import io.convoy.execution.lease.LeaseKind.Held;
+import io.convoy.execution.run.RunState;
+import io.convoy.inventory.model.Cluster;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Restores a cluster's abandoned leases and applies the others again. A lease is abandoned when its run
+ *
+ * <ul>
+ *   <li>is unknown or final, which includes an abandoned run;
+ *   <li>is past the step that ends the lease (a run whose plan cannot be read never is); or
+ *   <li>is idle, and the kind does not need the lease meanwhile.
+ * </ul>
+ *
+ * <p>A lease that cannot be restored stays stored and is retried. The reason is logged once, and again when it changes.
+ */
+@Singleton
+public class LeaseReconciler {
+
+    private static final Logger LOG = Logger.getLogger(LeaseReconciler.class);
+
+    private record Subject(LeaseKind<?> kind, ClusterName cluster) {}
+
+    private final LeaseHolders holders;
+    private final Map<Subject, List<String>> loggedProblems = new ConcurrentHashMap<>();
+
+    public LeaseReconciler(LeaseHolders holders) {
+        this.holders = holders;
+    }
+
+    public <T> void reconcile(LeaseKind<T> kind, Cluster cluster) {
+        List<String> problems = new ArrayList<>();
+        forEachIsolated(kind.read(cluster.name()), lease -> reconcile(kind, cluster, lease)
+                .ifPresent(problems::add));
+        logOnce(new Subject(kind, cluster.name()), Logger.Level.WARN, problems);
+    }
+
+    private <T> Optional<String> reconcile(LeaseKind<T> kind, Cluster cluster, Held<T> lease) {
+        Optional<Holder> holder = lease.run().flatMap(holders::find);
+        if (!isAbandoned(kind, cluster, lease, holder)) {
+            kind.apply(cluster, lease.stored(), holder.flatMap(Holder::position));
+            return Optional.empty();
+        }
+        String subject = lease.description() + " of cluster " + cluster.name()
+                + lease.run().map(run -> ", left behind by run " + run).orElse("");
+        Optional<String> problem = kind.restore(
+                cluster,
+                lease.stored(),
+                () -> isAbandoned(kind, cluster, lease, lease.run().flatMap(holders::find)));
+        if (problem.isEmpty()) {
+            LOG.infof("Ended the lease on %s", subject);
+        }
+        return problem.map(reason -> "Cannot yet end the lease on " + subject + ": " + reason);
+    }
+
+    private static boolean isAbandoned(LeaseKind<?> kind, Cluster cluster, Held<?> lease, Optional<Holder> holder) {
+        if (holder.isEmpty()) {
+            return lease.run().isPresent();
+        }
+        RunState state = holder.get().state();
+        return state.isFinal()
+                || !holder.get().position().map(kind::isNeededAt).orElse(true)
+                || (!state.isDriven() && !kind.isNeededWhileIdle(cluster));
+    }
+
+    void reportMissingCluster(LeaseKind<?> kind, ClusterName cluster) {
+        logOnce(
+                new Subject(kind, cluster),
+                Logger.Level.ERROR,
+                kind.read(cluster).stream()
+                        .map(lease -> "Cluster " + cluster
+                                + " was removed from the inventory, but Convoy still has a lease on "
+                                + lease.description()
+                                + ". Import the cluster again so that Convoy can restore the original value")
+                        .toList());
+    }
+
+    private void logOnce(Subject subject, Logger.Level level, List<String> problems) {
+        List<String> logged =
+                problems.isEmpty() ? loggedProblems.remove(subject) : loggedProblems.put(subject, problems);
+        problems.stream()
+                .filter(problem -> logged == null || !logged.contains(problem))
+                .forEach(problem -> LOG.log(level, problem));
+    }
+
+    /** Acts on every item even if some fail, and then throws the first failure. */
+    static <T> void forEachIsolated(List<T> items, Consumer<T> action) {
+        List<RuntimeException> failures = new ArrayList<>();
+        for (T item : items) {
+            try {
+                action.accept(item);
+            } catch (RuntimeException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+}

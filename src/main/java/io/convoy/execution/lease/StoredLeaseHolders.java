@@ -1,0 +1,33 @@
+package io.convoy.execution.lease;
+
+import io.convoy.base.RunId;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.util.Optional;
+
+/** Reads the holders of leases from the database. */
+@ApplicationScoped
+class StoredLeaseHolders implements LeaseHolders {
+
+    private final RunStore store;
+    private final FrozenPlans plans;
+
+    StoredLeaseHolders(RunStore store, FrozenPlans plans) {
+        this.store = store;
+        this.plans = plans;
+    }
+
+    @Override
+    @Transactional
+    public Optional<Holder> find(RunId id) {
+        return store.findRun(id)
+                .map(run -> new Holder(
+                        run.state(),
+                        run.state().isFinal()
+                                ? Optional.empty()
+                                : plans.ifReadable(run).map(plan -> Position.of(run, plan))));
+    }
+}

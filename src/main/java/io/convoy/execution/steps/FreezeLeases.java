@@ -1,0 +1,110 @@
+package io.convoy.execution.steps;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.lease.LeaseKind;
+import io.convoy.execution.lease.LeaseKind.Held;
+import io.convoy.execution.run.Position;
+import io.convoy.hooks.freeze.FreezeKeeper;
+import io.convoy.hooks.freeze.FreezeProgress;
+import io.convoy.hooks.freeze.OperatorFreezes;
+import io.convoy.hooks.freeze.SchemaFreezes;
+import io.convoy.hooks.permits.SchemaFreeze;
+import io.convoy.inventory.model.Cluster;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The schema freezes of runs as leases. The monitor does what an overridden or abandoned step has left undone. */
+@Singleton
+class FreezeLeases implements LeaseKind<SchemaFreeze> {
+
+    private final SchemaFreezes freezes;
+    private final FreezeKeeper keeper;
+
+    FreezeLeases(SchemaFreezes freezes, FreezeKeeper keeper) {
+        this.freezes = freezes;
+        this.keeper = keeper;
+    }
+
+    @Override
+    public Job job() {
+        return Job.FREEZES;
+    }
+
+    @Override
+    public List<ClusterName> listClusters() {
+        return freezes.standing().stream().map(SchemaFreeze::cluster).toList();
+    }
+
+    @Override
+    public List<Held<SchemaFreeze>> read(ClusterName cluster) {
+        return freezes
+                .find(cluster)
+                .map(freeze -> new Held<>(Optional.of(freeze.run()), "the schema freeze", freeze))
+                .stream()
+                .toList();
+    }
+
+    @Override
+    public boolean isNeededAt(Position position) {
+        return SchemaWindows.mayHoldFreeze(position);
+    }
+
+    @Override
+    public void apply(Cluster cluster, SchemaFreeze freeze, Optional<Position> position) {
+        keeper.maintain(
+                cluster, freeze, position.filter(SchemaWindows::reliesOnFreeze).isPresent());
+    }
+
+    @Override
+    public Optional<String> restore(Cluster cluster, SchemaFreeze freeze, BooleanSupplier isStillAbandoned) {
+        FreezeProgress progress = keeper.releaseAbandoned(cluster, freeze);
+        return progress.isReached() ? Optional.empty() : Optional.of(progress.describe());
+    }
+
+    @Produces
+    @Singleton
+    static LeaseKind<ClusterName> operatorFreezes(OperatorFreezes freezes) {
+        return new WithoutRun(Job.FREEZES, "an operator's schema freeze", freezes::listClusters, freezes::tend);
+    }
+
+    @Produces
+    @Singleton
+    static LeaseKind<ClusterName> leftovers(FreezeKeeper keeper) {
+        return new WithoutRun(
+                Job.FREEZE_LEFTOVERS,
+                "the guardrails of unreachable nodes",
+                keeper::listClustersWithLeftovers,
+                keeper::settleLeftovers);
+    }
+
+    /** Guardrails that no run holds. Their reconciliation decides under the cluster's lock whether to enforce or to restore them. */
+    private record WithoutRun(
+            Job job, String description, Supplier<List<ClusterName>> clusters, Consumer<Cluster> reconciliation)
+            implements LeaseKind<ClusterName> {
+
+        @Override
+        public List<ClusterName> listClusters() {
+            return clusters.get();
+        }
+
+        @Override
+        public List<Held<ClusterName>> read(ClusterName cluster) {
+            return List.of(new Held<>(Optional.empty(), description, cluster));
+        }
+
+        @Override
+        public void apply(Cluster cluster, ClusterName name, Optional<Position> position) {
+            reconciliation.accept(cluster);
+        }
+
+        @Override
+        public Optional<String> restore(Cluster cluster, ClusterName name, BooleanSupplier isStillAbandoned) {
+            throw new IllegalStateException("A lease without a run is never abandoned");
+        }
+    }
+}

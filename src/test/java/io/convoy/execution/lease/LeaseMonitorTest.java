@@ -1,0 +1,69 @@
+package io.convoy.execution.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.convoy.PostgresForTests;
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunAbandonment;
+import io.convoy.execution.lease.LeaseKind.Job;
+import io.convoy.execution.run.RunRig;
+import io.convoy.hooks.freeze.SchemaFreezes;
+import io.convoy.plan.model.CassandraStep;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Undo;
+import io.quarkus.arc.All;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+@QuarkusTestResource(PostgresForTests.class)
+class LeaseMonitorTest {
+
+    @Inject
+    @All
+    List<LeaseKind<?>> kinds;
+
+    @Inject
+    LeaseMonitor monitor;
+
+    @Inject
+    SchemaFreezes freezes;
+
+    @Inject
+    RunRig.Parts parts;
+
+    @Inject
+    RunAbandonment abandonment;
+
+    @Test
+    void everyKindIsRegisteredWithItsJob() {
+        assertThat(kinds.stream().map(LeaseKind::job))
+                .containsExactlyInAnyOrder(
+                        Job.FREEZES,
+                        Job.FREEZES,
+                        Job.FREEZE_LEFTOVERS,
+                        Job.KAFKA_THROTTLES,
+                        Job.CASSANDRA_SETTINGS,
+                        Job.CASSANDRA_SETTINGS,
+                        Job.PAUSED_OPERATORS);
+    }
+
+    @Test
+    void theMonitorEndsTheLeaseOfAnAbandonedRun() {
+        PlannedStep freeze = RunRig.step("freeze", new CassandraStep.FreezeSchema(List.of("old")), Undo.none("None."));
+        RunRig rig = parts.begin(name -> RunRig.plan(name, List.of(freeze)));
+        ClusterName cluster =
+                abandonment.abandon(rig.run, "given up", RunRig.ANN).cluster();
+        freezes.request(cluster, rig.run, "rebuild");
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            monitor.checkFreezes();
+            return freezes.find(cluster).isEmpty();
+        });
+    }
+}
