@@ -11,6 +11,7 @@ LABEL org.opencontainers.image.title="Convoy" \
       org.opencontainers.image.licenses="Apache-2.0"
 
 # What changes least comes first, so that a new version sends only its last layers.
+COPY LICENSE NOTICE /convoy/
 COPY target/image/quarkus-app/lib/ /convoy/lib/
 COPY target/image/quarkus-app/quarkus/ /convoy/quarkus/
 COPY target/image/quarkus-app/quarkus-run.jar /convoy/

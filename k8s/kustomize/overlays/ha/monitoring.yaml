@@ -483,7 +483,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   groups:
     - name: convoy
@@ -546,7 +546,7 @@ metadata:
   labels:
     app.kubernetes.io/name: convoy
     app.kubernetes.io/instance: convoy
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   selector:
     matchLabels:

@@ -2,12 +2,17 @@ package io.convoy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DemoMigrationIT {
 
     @Test
-    void aRealCassandraAndARealKafkaClusterMoveUnderTheirClientsAndNothingIsLost() throws Exception {
-        assertThat(DemoProcess.run()).contains("orders: SUCCEEDED", "payments: SUCCEEDED");
+    void aRealCassandraAndARealKafkaClusterMoveUnderTheirClientsAndNothingIsLost(@TempDir Path directory)
+            throws Exception {
+        UnpackedArchive archive = UnpackedArchive.unpackInto(directory);
+
+        assertThat(DemoProcess.run(archive)).contains("orders: SUCCEEDED", "payments: SUCCEEDED");
     }
 }

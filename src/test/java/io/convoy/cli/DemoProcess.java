@@ -19,7 +19,20 @@ final class DemoProcess {
 
     /** What it has printed, once it has ended well. */
     static String run(String... options) throws IOException, InterruptedException {
-        Process demo = start(options);
+        return awaitSuccess(start(options));
+    }
+
+    /** Runs the demo with the archive's launcher. Its home is in {@code target}, where the logs remain after a failure. */
+    static String run(UnpackedArchive archive) throws IOException, InterruptedException {
+        ProcessBuilder demo = archive.command("demo", "--data", "20MiB");
+        demo.environment()
+                .put(
+                        "CONVOY_HOME",
+                        Path.of("target", "demo from archive").toAbsolutePath().toString());
+        return awaitSuccess(demo.start());
+    }
+
+    private static String awaitSuccess(Process demo) throws IOException, InterruptedException {
         // It ends its servers itself, and its output with them.
         CompletableFuture.delayedExecutor(LONGEST_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
         List<String> told = new ArrayList<>();

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.convoy.cli.demo.TestInstance;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +22,8 @@ class ImageIT {
 
     @Test
     void itIsTheSameTwiceIsLikeTheDockerfilesAndStarts(@TempDir Path folder) throws Exception {
+        FileUtils.deleteDirectory(ImageApplication.BUILD_DIRECTORY.toFile());
+        ImageApplication.build();
         Path image = build(folder.resolve("first"));
         assertThat(Files.mismatch(image, build(folder.resolve("second")))).isEqualTo(-1);
 
@@ -43,10 +44,8 @@ class ImageIT {
             unpack(parts.resolve(layer.asText()), root);
         }
         assertThat(layers).hasSizeGreaterThanOrEqualTo(3);
-        try (TestInstance convoy = new TestInstance(
-                jar, Files.createTempDirectory(Path.of("target"), "image").toAbsolutePath(), Map.of())) {
-            assertThat(convoy.client().isReady()).isTrue();
-        }
+        ImageApplication.assertHasNoLab(root.resolve("convoy"));
+        ImageApplication.assertStarts(root.resolve("convoy"));
     }
 
     private static Path build(Path place) throws Exception {

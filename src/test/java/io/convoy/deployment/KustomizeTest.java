@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The manifests for kustomize are what the chart renders. After a change of the chart write them anew:
  *
- * <pre>./mvnw test -Dquick -Dtest=KustomizeTest -Dconvoy.samples.write=true &amp;&amp; git diff k8s</pre>
+ * <pre>mvn test -Dquick -Dtest=KustomizeTest -Dconvoy.samples.write=true &amp;&amp; git diff k8s</pre>
  */
 class KustomizeTest {
 

@@ -12,6 +12,8 @@ import io.convoy.cli.demo.DemoShop;
 import io.convoy.cli.demo.DemoSource;
 import io.convoy.cli.output.Narrator;
 import io.convoy.cli.server.ConvoyHome;
+import io.convoy.lab.files.Installation;
+import io.convoy.lab.files.LoopbackAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +63,7 @@ public final class DemoCommand implements OptionalCommand {
     @Option(
             names = "--inventory",
             paramLabel = "FILE",
-            description = "The inventory that the demo imports (default: inventory/demo.yaml, or"
+            description = "The inventory that the demo imports (default: Convoy's inventory/demo.yaml, or"
                     + " that of --k8ssandra or --bank beside it).")
     @Nullable
     Path inventory;
@@ -98,6 +100,7 @@ public final class DemoCommand implements OptionalCommand {
         if (!Files.isReadable(file)) {
             throw new IllegalStateException("There is no readable file " + file + ": name one with --inventory");
         }
+        LoopbackAddresses.requireWholeRange();
         DemoPlace place = DemoPlace.of(ConvoyHome.of(System.getenv()).made());
         Set<String> moving = moving();
         DemoOrder order = new DemoOrder(rollback, together, keep, ByteSize.parse(data), file, moving);
@@ -107,7 +110,8 @@ public final class DemoCommand implements OptionalCommand {
     }
 
     private Path usualInventory() {
-        return Path.of("inventory", k8ssandra ? "demo-k8ssandra.yaml" : bank ? "demo-bank.yaml" : "demo.yaml");
+        return Installation.resolve(
+                "inventory", k8ssandra ? "demo-k8ssandra.yaml" : bank ? "demo-bank.yaml" : "demo.yaml");
     }
 
     private Set<String> moving() {

@@ -86,6 +86,14 @@ public final class LoopbackAddresses {
         return Integer.parseInt(address.split("\\.", -1)[index]);
     }
 
+    /** Fails on systems whose loopback interface has only 127.0.0.1, such as macOS. */
+    public static void requireWholeRange() {
+        if (!isFree("127.254.254.254", 0)) {
+            throw new LabException("The demo gives each server its own address in 127.0.0.0/8, but this system cannot"
+                    + " listen on them. Run the demo on Linux, for example in a virtual machine");
+        }
+    }
+
     /** Fails with the address and the port that somebody else uses. */
     public static void requireFree(String node, String address, List<Integer> ports) {
         for (int port : ports) {

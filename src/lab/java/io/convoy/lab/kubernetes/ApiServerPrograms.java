@@ -1,5 +1,6 @@
 package io.convoy.lab.kubernetes;
 
+import io.convoy.lab.files.Installation;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.software.LabHome;
 import java.nio.file.Files;
@@ -17,8 +18,8 @@ record ApiServerPrograms(Path etcd, Path apiServer) {
         ApiServerPrograms programs =
                 new ApiServerPrograms(directory.resolve("etcd"), directory.resolve("kube-apiserver"));
         if (!Files.isExecutable(programs.etcd()) || !Files.isExecutable(programs.apiServer())) {
-            throw new LabException("There is no Kubernetes API server in " + directory
-                    + ": run k8s/api-server/install, which takes one from conda-forge");
+            throw new LabException("There is no Kubernetes API server in " + directory + ": run "
+                    + Installation.resolve("k8s", "api-server", "install") + ", which takes one from conda-forge");
         }
         return programs;
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.lab.files.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ public final class GrantedRoles {
     private GrantedRoles() {}
 
     public static void give(KubernetesCluster cluster, String namespace) {
-        Path file = Path.of("k8s", "rbac", cluster.context() + ".yaml");
+        Path file = Installation.resolve("k8s", "rbac", cluster.context() + ".yaml");
         try (MappingIterator<JsonNode> documents = new YAMLMapper()
                 .readerFor(JsonNode.class)
                 .readValues(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "convoy",
         mixinStandardHelpOptions = true,
-        version = "convoy 0.1.0",
+        versionProvider = BuildVersion.class,
         description = "Moves fleets of Apache Cassandra and Apache Kafka clusters.",
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "",

@@ -31,6 +31,7 @@ public final class OwnPostgres implements AutoCloseable {
     }
 
     public static OwnPostgres start(ConvoyHome home) {
+        PostgresPlatform.requireSupported();
         try {
             home.made();
             PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.ADMINISTRATOR);

@@ -39,7 +39,9 @@ final class PostgresPrograms implements PgBinaryResolver {
 
     @Override
     public InputStream getPgBinary(String system, String machine) throws IOException {
-        try (InputStream packed = DefaultPostgresBinaryResolver.INSTANCE.getPgBinary(system, machine)) {
+        // The binaries for macOS are universal, so Convoy ships them once, under the name of one architecture.
+        String architecture = system.equals("Darwin") ? "x86_64" : machine;
+        try (InputStream packed = DefaultPostgresBinaryResolver.INSTANCE.getPgBinary(system, architecture)) {
             byte[] content = packed.readAllBytes();
             archive = DigestUtils.md5Hex(content);
             return new ByteArrayInputStream(content);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * The plan under {@code changeplans/demo} is what the planner makes today of {@code inventory/demo.yaml} and of a ring
  * written down by hand after what the demo starts. After a change of the planner write it anew and read what has changed:
  *
- * <pre>./mvnw test -Dquick -Dtest=SamplePlanTest -Dconvoy.samples.write=true &amp;&amp; git diff changeplans</pre>
+ * <pre>mvn test -Dquick -Dtest=SamplePlanTest -Dconvoy.samples.write=true &amp;&amp; git diff changeplans</pre>
  */
 class SamplePlanTest {
 

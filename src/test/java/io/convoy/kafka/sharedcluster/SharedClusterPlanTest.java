@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Planning of a shared cluster; the sample under {@code changeplans/demo-kafka} is what the planner makes today. After a change
- * of the planner write it anew: {@code ./mvnw test -Dquick -Dtest=SharedClusterPlanTest -Dconvoy.samples.write=true}.
+ * of the planner write it anew: {@code mvn test -Dquick -Dtest=SharedClusterPlanTest -Dconvoy.samples.write=true}.
  */
 class SharedClusterPlanTest {
 

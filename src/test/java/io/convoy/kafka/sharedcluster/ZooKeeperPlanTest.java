@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Planning of a shared cluster whose metadata is in ZooKeeper; the sample {@code changeplans/demo/clicks} is what the planner makes
- * today. After a change of the planner write it anew: {@code ./mvnw test -Dquick -Dtest=ZooKeeperPlanTest
+ * today. After a change of the planner write it anew: {@code mvn test -Dquick -Dtest=ZooKeeperPlanTest
  * -Dconvoy.samples.write=true}.
  */
 public class ZooKeeperPlanTest {

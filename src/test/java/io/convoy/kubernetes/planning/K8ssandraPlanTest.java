@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * The plan under {@code changeplans/k8ssandra} is what the planner makes today of {@code inventory/k8ssandra.yaml} and of
  * resources and a ring that are written down. After a change of the planner write it anew and read what has changed:
  *
- * <pre>./mvnw test -Dquick -Dtest=K8ssandraPlanTest -Dconvoy.samples.write=true &amp;&amp; git diff changeplans</pre>
+ * <pre>mvn test -Dquick -Dtest=K8ssandraPlanTest -Dconvoy.samples.write=true &amp;&amp; git diff changeplans</pre>
  */
 class K8ssandraPlanTest {
 

@@ -1,0 +1,30 @@
+package io.convoy.cli.commands;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Properties;
+import picocli.CommandLine.IVersionProvider;
+
+/** Provides the output of {@code --version}, from the {@code build.properties} that Maven writes. */
+final class BuildVersion implements IVersionProvider {
+
+    @Override
+    public String[] getVersion() throws IOException {
+        Properties build = new Properties();
+        try (InputStream file = BuildVersion.class.getResourceAsStream("build.properties")) {
+            if (file != null) {
+                build.load(file);
+            }
+        }
+        return new String[] {describe(build)};
+    }
+
+    static String describe(Properties build) {
+        String commit = build.getProperty("commit", "");
+        String changes = Boolean.parseBoolean(build.getProperty("dirty")) ? ", modified" : "";
+        return "convoy %s (commit %s)"
+                .formatted(
+                        build.getProperty("version", "unknown"),
+                        commit.matches("[0-9a-f]+") ? commit + changes : "unknown");
+    }
+}
