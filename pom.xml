@@ -31,6 +31,7 @@
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <fastcsv.version>3.7.0</fastcsv.version>
     <biweekly.version>0.6.8</biweekly.version>
+    <java-diff-utils.version>4.16</java-diff-utils.version>
     <lib-recur.version>0.17.1</lib-recur.version>
     <!-- That of the Quarkus BOM, which manages its API. -->
     <cloudevents.version>3.0.0</cloudevents.version>
@@ -233,6 +234,11 @@
       <groupId>net.sf.biweekly</groupId>
       <artifactId>biweekly</artifactId>
       <version>${biweekly.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+      <version>${java-diff-utils.version}</version>
     </dependency>
     <dependency>
       <!-- Says the same of calendars as biweekly does, or a test fails. -->

@@ -134,9 +134,8 @@ final class Rooms {
             ui.palette                page
             ui.fleet                  page
             ui.clusters               page
-            ui.chart
-            ui.runs                   page chart
-            ui.program                page chart
+            ui.runs                   page
+            ui.program                page
             ui.plans                  page
             ui.proof                  page
             ui.calendar               page

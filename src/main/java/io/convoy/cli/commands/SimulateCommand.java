@@ -1,6 +1,7 @@
 package io.convoy.cli.commands;
 
 import io.convoy.base.ByteSize;
+import io.convoy.chart.SimulationChart;
 import io.convoy.cli.output.SimulationProgress;
 import io.convoy.cli.output.SimulationReport;
 import io.convoy.inventory.binding.InventoryReader;
@@ -123,7 +124,7 @@ final class SimulateCommand implements Callable<Integer> {
 
     private void draw(PrintWriter out, Rehearsal expected) throws IOException {
         if (gantt != null) {
-            Files.writeString(gantt, expected.gantt());
+            Files.writeString(gantt, SimulationChart.render(expected));
             out.println("Drawn: " + gantt);
         }
         out.flush();

@@ -1,5 +1,6 @@
 package io.convoy.cli.output;
 
+import io.convoy.program.form.LineChange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,9 @@ public final class LineDifference {
 
     /** Empty where they are alike; stretches that are alike are left out with {@code …}. */
     public static List<String> of(List<String> before, List<String> after) {
-        List<String> merged = merged(before, after);
+        List<String> merged = LineChange.between(before, after, Integer.MAX_VALUE).stream()
+                .map(LineDifference::format)
+                .toList();
         List<String> shown = new ArrayList<>();
         boolean left = false;
         for (int i = 0; i < merged.size(); i++) {
@@ -34,36 +37,11 @@ public final class LineDifference {
                 .anyMatch(line -> !line.startsWith(" "));
     }
 
-    /** Along their longest common subsequence. */
-    private static List<String> merged(List<String> before, List<String> after) {
-        int[][] common = common(before, after);
-        List<String> merged = new ArrayList<>();
-        int i = 0;
-        int j = 0;
-        while (i < before.size() || j < after.size()) {
-            if (i < before.size() && j < after.size() && before.get(i).equals(after.get(j))) {
-                merged.add("  " + before.get(i));
-                i++;
-                j++;
-            } else if (j == after.size() || (i < before.size() && common[i + 1][j] >= common[i][j + 1])) {
-                merged.add("- " + before.get(i++));
-            } else {
-                merged.add("+ " + after.get(j++));
-            }
-        }
-        return merged;
-    }
-
-    /** How many lines the rests of both texts have in common. */
-    private static int[][] common(List<String> before, List<String> after) {
-        int[][] common = new int[before.size() + 1][after.size() + 1];
-        for (int i = before.size() - 1; i >= 0; i--) {
-            for (int j = after.size() - 1; j >= 0; j--) {
-                common[i][j] = before.get(i).equals(after.get(j))
-                        ? common[i + 1][j + 1] + 1
-                        : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
-        return common;
+    private static String format(LineChange change) {
+        return switch (change.kind()) {
+            case SAME -> "  " + change.text();
+            case REMOVED -> "- " + change.text();
+            case ADDED -> "+ " + change.text();
+        };
     }
 }

@@ -1,15 +1,18 @@
 package io.convoy.program.form;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
+import com.github.difflib.patch.AbstractDelta;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One line of two texts that are compared. */
 public record LineChange(Kind kind, String text) {
 
-    /** Of longer texts everything between the first and the last difference is told as changed. */
-    private static final long MOST_COMPARED = 4_000_000;
+    /** The comparison takes quadratic time at worst, and the server compares texts that callers send. */
+    private static final int MAX_COMPARED_LINES = 10_000;
 
     /** In which of the two texts a line is. */
     public enum Kind {
@@ -18,10 +21,13 @@ public record LineChange(Kind kind, String text) {
         ADDED
     }
 
-    /** The lines of both texts, with as few changes as possible. */
+    /** Returns the lines of both texts, with as few changes as possible unless the texts are very long. */
     public static List<LineChange> between(String before, String after) {
-        List<String> old = before.lines().toList();
-        List<String> now = after.lines().toList();
+        return between(before.lines().toList(), after.lines().toList(), MAX_COMPARED_LINES);
+    }
+
+    /** If more than {@code maxLines} lines lie between the first and the last difference, all of them count as changed. */
+    public static List<LineChange> between(List<String> old, List<String> now, int maxLines) {
         int shorter = Math.min(old.size(), now.size());
         int head = 0;
         while (head < shorter && old.get(head).equals(now.get(head))) {
@@ -32,7 +38,7 @@ public record LineChange(Kind kind, String text) {
             tail++;
         }
         List<LineChange> changes = new ArrayList<>(all(Kind.SAME, old.subList(0, head)));
-        changes.addAll(middle(old.subList(head, old.size() - tail), now.subList(head, now.size() - tail)));
+        changes.addAll(middle(old.subList(head, old.size() - tail), now.subList(head, now.size() - tail), maxLines));
         changes.addAll(all(Kind.SAME, old.subList(old.size() - tail, old.size())));
         return changes;
     }
@@ -60,40 +66,29 @@ public record LineChange(Kind kind, String text) {
         return lines.stream().map(line -> new LineChange(kind, line)).toList();
     }
 
-    /** By the longest common subsequence. */
-    private static List<LineChange> middle(List<String> old, List<String> now) {
-        if ((long) old.size() * now.size() > MOST_COMPARED) {
-            List<LineChange> changes = new ArrayList<>(all(Kind.REMOVED, old));
-            changes.addAll(all(Kind.ADDED, now));
-            return changes;
+    private static List<LineChange> middle(List<String> old, List<String> now, int maxLines) {
+        if (old.size() + now.size() > maxLines) {
+            return Stream.concat(all(Kind.REMOVED, old).stream(), all(Kind.ADDED, now).stream())
+                    .toList();
         }
-        int[][] common = common(old, now);
-        List<LineChange> backwards = new ArrayList<>();
-        int i = old.size();
-        int j = now.size();
-        while (i > 0 || j > 0) {
-            if (i > 0 && j > 0 && old.get(i - 1).equals(now.get(j - 1))) {
-                backwards.add(new LineChange(Kind.SAME, old.get(--i)));
-                j--;
-            } else if (j > 0 && (i == 0 || common[i][j - 1] >= common[i - 1][j])) {
-                backwards.add(new LineChange(Kind.ADDED, now.get(--j)));
-            } else {
-                backwards.add(new LineChange(Kind.REMOVED, old.get(--i)));
+        List<LineChange> changes = new ArrayList<>();
+        // The library may split a replacement into several deltas; its removed lines are listed first.
+        List<LineChange> added = new ArrayList<>();
+        int next = 0;
+        for (AbstractDelta<String> delta :
+                DiffUtils.diff(old, now, new MyersDiffWithLinearSpace<>()).getDeltas()) {
+            int start = delta.getSource().getPosition();
+            if (start > next) {
+                changes.addAll(added);
+                added.clear();
+                changes.addAll(all(Kind.SAME, old.subList(next, start)));
             }
+            changes.addAll(all(Kind.REMOVED, delta.getSource().getLines()));
+            added.addAll(all(Kind.ADDED, delta.getTarget().getLines()));
+            next = Math.max(next, start + delta.getSource().size());
         }
-        Collections.reverse(backwards);
-        return backwards;
-    }
-
-    private static int[][] common(List<String> old, List<String> now) {
-        int[][] common = new int[old.size() + 1][now.size() + 1];
-        for (int i = 1; i <= old.size(); i++) {
-            for (int j = 1; j <= now.size(); j++) {
-                common[i][j] = old.get(i - 1).equals(now.get(j - 1))
-                        ? common[i - 1][j - 1] + 1
-                        : Math.max(common[i - 1][j], common[i][j - 1]);
-            }
-        }
-        return common;
+        changes.addAll(added);
+        changes.addAll(all(Kind.SAME, old.subList(next, old.size())));
+        return changes;
     }
 }

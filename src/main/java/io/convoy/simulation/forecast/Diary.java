@@ -4,6 +4,7 @@ import io.convoy.base.Actor;
 import io.convoy.program.decide.Decision;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.Member;
+import io.convoy.simulation.forecast.Rehearsal.Stretch;
 import io.convoy.simulation.run.Chronicle;
 import io.convoy.simulation.run.Journey;
 import io.convoy.simulation.run.Simulated;
@@ -20,9 +21,6 @@ final class Diary implements Chronicle {
 
     /** What kept a cluster from some instant on. */
     record Delay(Instant since, WithholdReason keeper) {}
-
-    /** A stretch of a run: the name of its step, {@code back}, {@code attention}, or empty where it was withheld. */
-    record Stretch(Instant from, Instant to, String what) {}
 
     private final Map<Member, List<Delay>> delays = new HashMap<>();
     private final Map<Member, List<Stretch>> stretches = new HashMap<>();

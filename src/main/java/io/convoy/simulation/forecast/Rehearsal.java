@@ -1,11 +1,15 @@
 package io.convoy.simulation.forecast;
 
 import io.convoy.audit.AuditAct;
+import io.convoy.base.ClusterName;
+import io.convoy.program.model.Member;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.Simulated;
 import io.convoy.simulation.run.Simulator;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * One simulated program in full.
@@ -15,13 +19,21 @@ import java.util.Map;
  * @param left what keeps each cluster that never ended, for ever
  */
 public record Rehearsal(
-        Simulated outcome, List<AuditAct> acts, List<ChainLink> chain, Map<String, String> left, String gantt) {
+        Simulated outcome,
+        List<AuditAct> acts,
+        List<ChainLink> chain,
+        Map<String, String> left,
+        Map<ClusterName, List<Stretch>> stretches) {
+
+    /** A period of a run. {@code what} is the name of its step, {@code back}, {@code attention}, or empty while the run was withheld. */
+    public record Stretch(Instant from, Instant to, String what) {}
 
     public static Rehearsal of(Scenario scenario, long seed) {
         AuditTrail trail = new AuditTrail(scenario.roster(), scenario.odds().tempo());
         Diary diary = new Diary();
         Simulated outcome = Simulator.run(scenario, seed, new Chronicles(List.of(trail, diary)));
-        String gantt = new Gantt(outcome, diary).svg();
-        return new Rehearsal(outcome, trail.acts(), CriticalChain.of(outcome, diary), diary.left(outcome), gantt);
+        Map<ClusterName, List<Stretch>> stretches =
+                outcome.roster().members().stream().collect(Collectors.toMap(Member::cluster, diary::stretches));
+        return new Rehearsal(outcome, trail.acts(), CriticalChain.of(outcome, diary), diary.left(outcome), stretches);
     }
 }

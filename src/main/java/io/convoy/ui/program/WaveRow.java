@@ -1,6 +1,6 @@
 package io.convoy.ui.program;
 
-import io.convoy.ui.chart.GanttChart;
+import io.convoy.chart.GanttChart;
 import io.convoy.wave.admission.WaveReports.Waits;
 import io.convoy.wave.timeline.Timeline.Bar;
 import io.convoy.wave.timeline.Timeline.Progress;

@@ -1,8 +1,8 @@
 package io.convoy.ui.runs;
 
+import io.convoy.chart.LatencyChart;
 import io.convoy.execution.latency.Latencies.Sample;
 import io.convoy.execution.run.ClientLatency;
-import io.convoy.ui.chart.LatencyChart;
 import io.quarkus.qute.RawString;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.base.Refusal;
+import io.convoy.chart.SimulationChart;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.form.ProgramForm;
 import io.convoy.program.model.Program;
@@ -44,7 +45,10 @@ class Program2023Test {
             assertThat(chain.get(place).start())
                     .isAfterOrEqualTo(chain.get(place - 1).end());
         }
-        assertThat(expected.gantt()).startsWith("<svg").contains("checkout").endsWith("</svg>\n");
+        assertThat(SimulationChart.render(expected))
+                .startsWith("<svg")
+                .contains("checkout")
+                .endsWith("</svg>\n");
     }
 
     @Test

@@ -11,9 +11,11 @@ import io.convoy.simulation.run.Program2023;
 import io.convoy.wave.people.Standpoint;
 import io.convoy.wave.timeline.CalendarEntry.Kind;
 import io.convoy.wave.timeline.Timeline.Progress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TimelineTest {
@@ -49,6 +51,21 @@ class TimelineTest {
         assertThat(calendar.getEvents()).hasSameSizeAs(entries);
         assertThat(calendar.getEvents().stream().map(event -> event.getUid().getValue()))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theTextOfAUserCannotAddPropertiesToTheCalendar() {
+        String reason = "a; b, c\\d\r\nEND:VEVENT\u0007" + "\u00e4\ud83d\ude00".repeat(60);
+        CalendarEntry hold = new CalendarEntry(
+                Kind.HOLD, "all", Optional.empty(), Optional.empty(), new Span(NOW, NOW.plusSeconds(60)), reason);
+
+        byte[] feed = CalendarFeed.of(List.of(hold), NOW).getBytes(StandardCharsets.UTF_8);
+        String text = new String(feed, StandardCharsets.UTF_8);
+
+        assertThat(text).contains("REFRESH-INTERVAL;VALUE=DURATION:PT1H\r\n");
+        assertThat(Biweekly.parse(text).first().getEvents()).singleElement().satisfies(event -> assertThat(
+                        event.getDescription().getValue())
+                .isEqualTo(reason.replace("\r", "").replace('\u0007', ' ')));
     }
 
     @Test

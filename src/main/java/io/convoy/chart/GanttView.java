@@ -1,4 +1,4 @@
-package io.convoy.ui.chart;
+package io.convoy.chart;
 
 import io.convoy.program.times.Span;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
-package io.convoy.ui.chart;
+package io.convoy.chart;
 
+import io.convoy.base.ClusterName;
 import io.convoy.base.DurationWords;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.times.Span;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * A program as a Gantt chart. Legible without colours: what has moved is filled, what moves is striped, what is expected is an
@@ -19,7 +21,7 @@ import java.util.Locale;
  */
 public final class GanttChart {
 
-    private static final int WIDTH = 1200;
+    static final int WIDTH = 1200;
     private static final int LABELS = 210;
     private static final int HEAD = 40;
     private static final int LANE = 14;
@@ -27,13 +29,18 @@ public final class GanttChart {
     private static final int ROW = 17;
     private static final int LONGEST_LABEL = 30;
 
+    /** A part of a cluster's bar, with a CSS class of its own. */
+    record Segment(Instant from, Instant to, String style) {}
+
+    private final Map<ClusterName, List<Segment>> segments;
     private final Timeline timeline;
     private final GanttView view;
     private final TimeAxis axis;
     private final Svg svg = new Svg();
     private int y = HEAD;
 
-    private GanttChart(Timeline timeline, GanttView view) {
+    GanttChart(Timeline timeline, GanttView view, Map<ClusterName, List<Segment>> segments) {
+        this.segments = segments;
         this.timeline = timeline;
         this.view = view;
         this.axis = new TimeAxis(view.span(), view.zone(), LABELS, WIDTH - LABELS - 14.0);
@@ -41,16 +48,17 @@ public final class GanttChart {
 
     /** The element {@code svg}, for a page whose style knows its classes. */
     public static String of(Timeline timeline, GanttView view) {
-        return new GanttChart(timeline, view).drawn();
+        return new GanttChart(timeline, view, Map.of())
+                .render("The program on an axis of time; the table below says the same");
     }
 
-    private String drawn() {
+    String render(String title) {
         int height = height();
         svg.open("svg").with("xmlns", "http://www.w3.org/2000/svg").with("class", "gantt");
         svg.with("viewBox", "0 0 " + WIDTH + " " + height).with("width", WIDTH).with("height", height);
         svg.with("role", "group").with("aria-labelledby", "gantt-title").in();
         svg.open("title").with("id", "gantt-title").in();
-        svg.say("The program on an axis of time; the table below says the same").close("title");
+        svg.say(title).close("title");
         patterns();
         timeline.freezes().forEach(freeze -> freeze(freeze, height));
         grid(height);
@@ -60,7 +68,7 @@ public final class GanttChart {
         return svg.close("svg").toString();
     }
 
-    private int height() {
+    int height() {
         int rows = timeline.waves().stream()
                 .filter(wave -> view.open().test(wave.name()))
                 .mapToInt(wave -> wave.clusters().size())
@@ -196,6 +204,10 @@ public final class GanttChart {
         double x = axis.x(start);
         double width = Math.max(2, axis.x(end) - x);
         svg.rect("g-bar g-" + style(bar.progress()), x, y + 3.0, width, ROW - 7.0);
+        for (Segment segment : segments.getOrDefault(bar.cluster(), List.of())) {
+            double from = axis.x(segment.from());
+            svg.rect(segment.style(), from, y + 3.0, Math.max(0.4, axis.x(segment.to()) - from), ROW - 7.0);
+        }
         if (bar.progress().isAhead() || bar.progress() == Progress.MOVING) {
             whisker(end, latest, y + ROW / 2.0);
         }

@@ -1,4 +1,4 @@
-package io.convoy.ui.chart;
+package io.convoy.chart;
 
 /**
  * Writes SVG. Colours come from classes, so that a page's own style, dark or light, applies to it; every text is escaped. Numbers

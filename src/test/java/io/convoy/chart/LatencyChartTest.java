@@ -1,8 +1,8 @@
-package io.convoy.ui.chart;
+package io.convoy.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.ui.chart.LatencyChart.Point;
+import io.convoy.chart.LatencyChart.Point;
 import java.io.StringReader;
 import java.time.Instant;
 import java.time.ZoneOffset;

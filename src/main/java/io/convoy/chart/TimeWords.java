@@ -1,4 +1,4 @@
-package io.convoy.ui.chart;
+package io.convoy.chart;
 
 import java.time.Instant;
 import java.time.ZoneId;

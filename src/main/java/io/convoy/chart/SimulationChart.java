@@ -1,0 +1,122 @@
+package io.convoy.chart;
+
+import io.convoy.chart.GanttChart.Segment;
+import io.convoy.program.decide.WaveState;
+import io.convoy.program.model.Member;
+import io.convoy.program.times.Span;
+import io.convoy.simulation.forecast.Rehearsal;
+import io.convoy.simulation.run.Simulated;
+import io.convoy.wave.timeline.Timeline;
+import io.convoy.wave.timeline.Timeline.Bar;
+import io.convoy.wave.timeline.Timeline.Lane;
+import io.convoy.wave.timeline.Timeline.Outcome;
+import io.convoy.wave.timeline.Timeline.Progress;
+import io.convoy.wave.timeline.Timeline.Wave;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Renders a simulated program as a self-contained SVG file: a {@link GanttChart} whose bars are coloured by activity, and a legend. */
+public final class SimulationChart {
+
+    private static final int LEGEND_HEIGHT = 26;
+    private static final String STYLE = """
+        svg{font:11px sans-serif}text{fill:#333}.g-above,.g-wave{font-weight:600}.g-count{text-anchor:end}
+        .g-paper{fill:#fff}.g-grid{stroke:#e0e1dd}.g-major{stroke:#bbb}.g-freeze{fill:#f6e3c5}.g-hit,.g-bar{fill:none}
+        .g-wave-row{fill:#efefec;fill-opacity:.6}.g-span{fill:none;stroke:#777}.g-span-moved{fill:#777}
+        .g-prepare{fill:#8fb8de}.g-copy{fill:#2a6fbb}.g-verify{fill:#57a773}.g-cut-over{fill:#e08a1e}.g-retire{fill:#7d5ba6}
+        .g-soak{fill:#cfe8d5}.g-attention-or-rollback{fill:#c8352b}.g-wait{fill:#d9d9d9}
+        """;
+    private static final List<String> LEGEND = List.of(
+            "prepare", "copy", "verify", "cut over", "retire", "soak", "attention or rollback", "wait", "freeze");
+
+    private SimulationChart() {}
+
+    public static String render(Rehearsal rehearsal) {
+        Simulated outcome = rehearsal.outcome();
+        Span span = new Span(
+                outcome.begin(),
+                outcome.end().plus(outcome.length().dividedBy(50)).plusSeconds(1));
+        GanttChart chart = new GanttChart(
+                toTimeline(outcome),
+                new GanttView(span, ZoneOffset.UTC, wave -> true, cluster -> "#" + cluster),
+                outcome.roster().members().stream()
+                        .collect(Collectors.toMap(Member::cluster, member -> listSegments(rehearsal, member))));
+        String title = "From " + TimeWords.day(outcome.begin(), ZoneOffset.UTC) + " to "
+                + TimeWords.day(outcome.end(), ZoneOffset.UTC);
+        int height = LEGEND_HEIGHT + chart.height();
+
+        Svg header = new Svg().open("svg").with("xmlns", "http://www.w3.org/2000/svg");
+        header.with("viewBox", "0 0 " + GanttChart.WIDTH + " " + height).in();
+        header.open("style").in().say(STYLE).close("style");
+        header.rect("g-paper", 0, 0, GanttChart.WIDTH, height);
+        header.words("g-wave", 4, 18, title);
+        int x = 390;
+        for (String activity : LEGEND) {
+            header.rect(toStyle(activity), x, 9, 10, 10);
+            header.words("g-legend", x + 14.0, 18, activity);
+            x += 34 + activity.length() * 6;
+        }
+        header.open("g").with("transform", "translate(0 " + LEGEND_HEIGHT + ")").in();
+        return header + chart.render(title) + "</g></svg>\n";
+    }
+
+    private static Timeline toTimeline(Simulated outcome) {
+        List<Wave> waves = outcome.roster().program().waves().stream()
+                .map(wave -> toWave(outcome, wave.name()))
+                .toList();
+        List<Lane> freezes = outcome.roster().program().freezes().stream()
+                .map(freeze -> new Lane(
+                        freeze.name(), freeze.select().map(Object::toString), freeze.reason(), List.of(freeze.span())))
+                .toList();
+        // A simulation has no present, so the line for "now" is put before the chart.
+        Instant now = outcome.begin().minusSeconds(1);
+        return new Timeline(now, Optional.empty(), Outcome.UNKNOWN, waves, List.of(), freezes, List.of());
+    }
+
+    private static Wave toWave(Simulated outcome, String name) {
+        List<Bar> bars = outcome.roster().members().stream()
+                .filter(member -> member.wave().name().equals(name))
+                .sorted(Comparator.comparing(member -> outcome.start(member).orElse(Instant.MAX)))
+                .map(member -> new Bar(
+                        member.cluster(),
+                        outcome.end(member).isPresent() ? Progress.MOVED : Progress.NEVER,
+                        outcome.start(member),
+                        new Outcome(outcome.end(member), outcome.end(member)),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        false,
+                        Optional.empty()))
+                .toList();
+        return new Wave(name, WaveState.STARTED, new Outcome(outcome.finishOf(name), outcome.finishOf(name)), bars);
+    }
+
+    private static List<Segment> listSegments(Rehearsal rehearsal, Member member) {
+        Stream<Segment> soak = rehearsal.outcome().end(member).stream()
+                .filter(end -> !member.wave().clusterSoaking().isZero())
+                .map(end -> new Segment(end, end.plus(member.wave().clusterSoaking()), toStyle("soak")));
+        Stream<Segment> steps = rehearsal.stretches().getOrDefault(member.cluster(), List.of()).stream()
+                .map(stretch -> new Segment(stretch.from(), stretch.to(), toStyle(toActivity(stretch.what()))));
+        return Stream.concat(soak, steps).toList();
+    }
+
+    private static String toActivity(String step) {
+        return switch (step) {
+            case "rebuild", "move-partitions" -> "copy";
+            case "verify", "retire" -> step;
+            case "cutover", "move-controllers", "point-of-no-return" -> "cut over";
+            case "attention", "back" -> "attention or rollback";
+            case "" -> "wait";
+            default -> "prepare";
+        };
+    }
+
+    private static String toStyle(String activity) {
+        return "g-" + activity.replace(' ', '-');
+    }
+}

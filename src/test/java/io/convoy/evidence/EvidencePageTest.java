@@ -1,0 +1,101 @@
+package io.convoy.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.PostgresForTests;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.evidence.Evidence.Proof;
+import io.convoy.evidence.Evidence.Word;
+import io.convoy.execution.notes.Leftover;
+import io.convoy.execution.notes.Measurement;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+@QuarkusTestResource(PostgresForTests.class)
+class EvidencePageTest {
+
+    private static final Instant AT = Instant.parse("2026-03-01T10:00:00Z");
+    private static final String TEXT = "<script>\"a\" & 'b' {c}</script>";
+
+    @Test
+    void everySectionIsRenderedAndItsTextIsEscaped() {
+        EvidenceDocument document = EvidenceDocument.of(fullEvidence());
+
+        assertThat(EvidencePage.of(document))
+                .doesNotContain("<script")
+                .contains("&lt;script&gt;&quot;a&quot; &amp; &#39;b&#39; {c}&lt;/script&gt;", "<code>orders</code>")
+                .contains("An operator accepted a loss of data", "and not checked: 1.", "2 attempts", "Not observed")
+                .contains(
+                        "What is left",
+                        "Losses that were accepted",
+                        "What was measured",
+                        document.digest().value());
+    }
+
+    @Test
+    void aRunThatHasNotEndedHasNoDigest() {
+        EvidenceDocument document = EvidenceDocument.of(emptyEvidence());
+
+        assertThat(EvidencePage.body(document))
+                .contains("needs attention", "No check has been completed", "none before the run has ended")
+                .doesNotContain(document.digest().value(), "What is left", "What was measured");
+    }
+
+    static Evidence fullEvidence() {
+        List<Word> words = List.of(new Word(AT, TEXT, TEXT, TEXT));
+        return new Evidence(
+                TEXT,
+                TEXT,
+                RunId.random(),
+                TEXT,
+                "SUCCEEDED",
+                AT,
+                Optional.of(AT.plusSeconds(90)),
+                new Evidence.Plan(1, TEXT, TEXT, "`orders` " + TEXT),
+                words,
+                List.of(proof("DONE", 1, List.of(TEXT)), proof(Evidence.OVERRIDDEN, 2, List.of(TEXT, TEXT))),
+                words,
+                List.of(new Measurement(TEXT, AT, TEXT, List.of(TEXT), List.of(List.of(TEXT)), List.of(TEXT))),
+                words,
+                List.of(new Leftover(Leftover.Kind.NODES, TEXT, TEXT)));
+    }
+
+    static Evidence emptyEvidence() {
+        return new Evidence(
+                "orders",
+                "shop",
+                RunId.random(),
+                "pilot",
+                "NEEDS_ATTENTION",
+                AT,
+                Optional.empty(),
+                new Evidence.Plan(1, "digest", "strategy", "Summary"),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private static Proof proof(String status, int attempts, List<String> seen) {
+        return new Proof(
+                new StepId("010-check"),
+                TEXT,
+                TEXT,
+                TEXT,
+                true,
+                status,
+                Optional.of(AT),
+                Duration.ofSeconds(5),
+                attempts,
+                seen);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.convoy.ui.chart;
-
-import org.jspecify.annotations.NullMarked;
