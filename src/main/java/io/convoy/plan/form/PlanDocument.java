@@ -78,15 +78,17 @@ public record PlanDocument(
             Optional<Step> undo = step.undo().step();
             return new StepText(
                     step,
-                    StepGlossary.words(step.apply()),
+                    StepDescriptions.describeResult(step.apply()),
                     command(step.apply(), step.id(), cluster),
-                    undo.map(StepGlossary::words),
+                    undo.map(StepDescriptions::describeResult),
                     step.undo().why(),
                     undo.flatMap(back -> command(back, step.id(), cluster)));
         }
 
         private static Optional<String> command(Step step, StepId id, ClusterName cluster) {
-            return step.asksPerson() ? Optional.of("./convoy answer " + cluster + " " + id) : HandCommands.of(step);
+            return step.asksPerson()
+                    ? Optional.of("./convoy answer " + cluster + " " + id)
+                    : StepDescriptions.findManualCommand(step);
         }
 
         public StepId id() {
@@ -111,8 +113,8 @@ public record PlanDocument(
                         .map(phase -> new Chapter(phase, alike(phase.steps(), plan.cluster())))
                         .toList(),
                 undone(plan),
-                told(plan, StepGlossary::felt),
-                told(plan, StepGlossary::beyond));
+                told(plan, StepDescriptions::findClientImpact),
+                told(plan, StepDescriptions::findResidualRisk));
     }
 
     /** How long the plan is expected to wait for people. */

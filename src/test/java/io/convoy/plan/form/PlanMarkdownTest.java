@@ -32,7 +32,7 @@ class PlanMarkdownTest {
     Stream<DynamicTest> everyKindOfStepHasItsWords() {
         return StepFamily.variants().stream()
                 .map(variant -> DynamicTest.dynamicTest(
-                        Step.tagOf(variant), () -> assertThat(StepGlossary.words(SampleValues.of(variant)))
+                        Step.tagOf(variant), () -> assertThat(StepDescriptions.describeResult(SampleValues.of(variant)))
                                 .isNotBlank()));
     }
 
@@ -44,8 +44,9 @@ class PlanMarkdownTest {
                         .contains(variant.getSimpleName()))
                 .map(SampleValues::of)
                 .filter(step -> !step.asksPerson())
-                .map(step -> DynamicTest.dynamicTest(
-                        step.tag(), () -> assertThat(HandCommands.of(step)).isPresent()));
+                .map(step ->
+                        DynamicTest.dynamicTest(step.tag(), () -> assertThat(StepDescriptions.findManualCommand(step))
+                                .isPresent()));
     }
 
     @Test
@@ -125,7 +126,8 @@ class PlanMarkdownTest {
         PlannedNode node =
                 new PlannedNode("new-1", "r1", Optional.of("10.0.0.1"), Optional.of("im4gn.2xlarge"), Optional.empty());
 
-        assertThat(StepGlossary.words(new GeneralStep.RetireNodes("dc", "cassandra", "5.0.9", List.of(node))))
+        assertThat(StepDescriptions.describeResult(
+                        new GeneralStep.RetireNodes("dc", "cassandra", "5.0.9", List.of(node))))
                 .startsWith("`new-1 10.0.0.1 im4gn.2xlarge` of `dc`");
     }
 

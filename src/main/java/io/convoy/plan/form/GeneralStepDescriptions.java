@@ -1,0 +1,83 @@
+package io.convoy.plan.form;
+
+import static io.convoy.plan.form.StepDescription.noCommand;
+import static io.convoy.plan.form.StepPhrases.code;
+import static io.convoy.plan.form.StepPhrases.codes;
+import static io.convoy.plan.form.StepPhrases.settings;
+
+import io.convoy.base.DurationWords;
+import io.convoy.plan.form.StepDescription.ClientImpact;
+import io.convoy.plan.form.StepDescription.ResidualRisk;
+import io.convoy.plan.model.GeneralStep.Gate;
+import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
+import io.convoy.plan.model.GeneralStep.Pretend;
+import io.convoy.plan.model.GeneralStep.ProvisionNodes;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.GeneralStep.Webhook;
+import io.convoy.plan.model.PlannedNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the steps that any kind of cluster can have. */
+final class GeneralStepDescriptions {
+
+    static final List<StepDescription<?>> ALL = List.of(
+            new StepDescription<>(
+                    Gate.class,
+                    s -> "A person has answered yes to: *" + s.question() + "*",
+                    noCommand(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    Webhook.class,
+                    s -> "The webhook of " + code(s.url()) + " was asked to " + s.purpose() + " and reported success.",
+                    noCommand(),
+                    new ClientImpact("Whatever the webhook does to them; Convoy does not know it."),
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    PointOfNoReturn.class,
+                    s -> "A person has confirmed: *" + s.statement() + "*",
+                    noCommand(),
+                    ClientImpact.NONE,
+                    new ResidualRisk(
+                            "Going back after the point of no return. Mistakes of people and programs, which reach both"
+                                    + " datacenters: keep your backups.")),
+            new StepDescription<>(
+                    ProvisionNodes.class,
+                    s -> names(s.nodes()) + " run " + s.software() + " " + s.version() + " in " + code(s.datacenter())
+                            + ", with " + settings(s.settings()) + "."
+                            + s.nodeSettings().orElse(Map.of()).entrySet().stream()
+                                    .map(own ->
+                                            " " + code(own.getKey()) + " also has " + settings(own.getValue()) + ".")
+                                    .collect(Collectors.joining()),
+                    noCommand(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    Pretend.class,
+                    s -> "Nothing is changed: Convoy waits for " + DurationWords.of(s.lasting()) + " instead of "
+                            + s.work() + ".",
+                    noCommand(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    RetireNodes.class,
+                    s -> names(s.nodes()) + " of " + code(s.datacenter()) + " are deleted, with their data.",
+                    noCommand(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE));
+
+    private GeneralStepDescriptions() {}
+
+    private static String names(List<PlannedNode> nodes) {
+        return codes(nodes.stream()
+                .map(node -> Stream.of(Optional.of(node.name()), node.address(), node.nodeSize())
+                        .flatMap(Optional::stream)
+                        .distinct()
+                        .collect(Collectors.joining(" ")))
+                .toList());
+    }
+}

@@ -1,0 +1,148 @@
+package io.convoy.plan.form;
+
+import static io.convoy.plan.form.StepDescription.noCommand;
+import static io.convoy.plan.form.StepPhrases.brokers;
+import static io.convoy.plan.form.StepPhrases.code;
+import static io.convoy.plan.form.StepPhrases.codes;
+
+import io.convoy.base.ByteSize;
+import io.convoy.base.DurationWords;
+import io.convoy.plan.form.StepDescription.ClientImpact;
+import io.convoy.plan.form.StepDescription.ResidualRisk;
+import io.convoy.plan.model.KafkaStep.CheckPartitions;
+import io.convoy.plan.model.KafkaStep.JoinBrokers;
+import io.convoy.plan.model.KafkaStep.LeaveBrokers;
+import io.convoy.plan.model.KafkaStep.LeaveClients;
+import io.convoy.plan.model.KafkaStep.MeasureOffsets;
+import io.convoy.plan.model.KafkaStep.MoveControllers;
+import io.convoy.plan.model.KafkaStep.MovePartitions;
+import io.convoy.plan.model.KafkaStep.NameClients;
+import io.convoy.plan.model.KafkaStep.UpgradeQuorum;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes the steps on one Kafka cluster. */
+final class KafkaStepDescriptions {
+
+    private static final String KAFKA = " --bootstrap-server $BROKERS ";
+
+    static final List<StepDescription<?>> ALL = List.of(
+            new StepDescription<>(
+                    CheckPartitions.class,
+                    s -> "Every partition on " + numbered(s.source())
+                            + " has a leader and enough in-sync replicas, and no" + " reassignment is in progress.",
+                    s -> "kafka-topics.sh" + KAFKA + "--describe --under-replicated-partitions",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    JoinBrokers.class,
+                    s -> "The brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
+                            + " are up, each in its planned rack, and their effective settings match those of the old"
+                            + " brokers and of this plan.",
+                    s -> "kafka-configs.sh" + KAFKA
+                            + "--describe --all --entity-type brokers --entity-name N, for an old broker and each new one",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    LeaveBrokers.class,
+                    s -> "The brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
+                            + " are no longer registered.",
+                    s -> s.zookeeper().orElse(false)
+                            ? "zookeeper-shell.sh HOST:PORT/CHROOT ls /brokers/ids; a broker's entry disappears when it stops"
+                            : "kafka-cluster.sh unregister" + KAFKA + "--id N, for each of "
+                                    + numbers(s.brokers().stream()
+                                            .map(broker -> broker.id())
+                                            .toList()),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    MovePartitions.class,
+                    s -> "Every replica of every partition is on " + numbered(s.destination()) + " and none on "
+                            + numbered(s.source())
+                            + ", all in sync. Each broker copies up to " + s.batch() + " partitions at a time; "
+                            + (s.crossesOnce()
+                                    ? "each partition crosses the link once."
+                                    : "each replica is copied on its own.")
+                            + s.throttleBytesPerSecond()
+                                    .map(KafkaStepDescriptions::throttle)
+                                    .orElse(""),
+                    s -> "kafka-reassign-partitions.sh" + KAFKA + "--generate --topics-to-move-json-file topics.json"
+                            + " --broker-list " + numbers(s.destination())
+                            + "; then --execute --reassignment-json-file plan.json"
+                            + s.throttleBytesPerSecond()
+                                    .map(rate -> " --throttle " + rate)
+                                    .orElse("")
+                            + ", then --verify until no reassignment is in progress",
+                    new ClientImpact(
+                            "Producers with acks=all wait at each leader change: up to about half a second if the brokers'"
+                                    + " replica.fetch.backoff.ms is 50, one to three seconds with Kafka's default of 1000."),
+                    new ResidualRisk(
+                            "Records of producers with acks=1 or acks=0: a leader change can lose them without an error. Duplicates"
+                                    + " from retries of producers without idempotence. Reassignments started by others meanwhile: the move"
+                                    + " pauses until they have ended.")),
+            new StepDescription<>(
+                    MeasureOffsets.class,
+                    s -> "The offset ranges and in-sync replicas of the topics and the committed offsets of the groups"
+                            + (s.datacenters().isEmpty() ? "" : " in " + codes(s.datacenters()))
+                            + (s.baseline() ? " are recorded." : " are recorded next to those from before the move."),
+                    s -> "kafka-get-offsets.sh" + KAFKA
+                            + "--time earliest, then --time latest; kafka-consumer-groups.sh" + KAFKA
+                            + "--describe --all-groups",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    NameClients.class,
+                    s -> s.named()
+                            ? "Brokers count requests per client id. This needs a client quota: Convoy sets one for its"
+                                    + " own client id only, so high that it is never reached."
+                            : "Convoy's client quota is removed.",
+                    s -> "kafka-configs.sh" + KAFKA + "--alter --entity-type clients --entity-name convoy --"
+                            + (s.named()
+                                    ? "add-config request_percentage=1000000"
+                                    : "delete-config request_percentage"),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    LeaveClients.class,
+                    s -> "No client was seen at the brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
+                            + ", and for " + DurationWords.of(s.quiet())
+                            + " no group member or producer id from the start of this step"
+                            + " was active. Or an operator has waived or confirmed the remaining clients.",
+                    noCommand(),
+                    new ClientImpact(
+                            "Each client's owner restarts it once with bootstrap servers that stay. Convoy restarts no client."),
+                    new ResidualRisk(
+                            "A client that is switched off during this step and comes back with the old addresses. A producer"
+                                    + " without idempotence or with transactions, or a consumer without a group, that was never restarted and sends the old"
+                                    + " brokers no request.")),
+            new StepDescription<>(
+                    UpgradeQuorum.class,
+                    s -> "The quorum is dynamic (`kraft.version` 1): its voters can be changed while it runs.",
+                    s -> "kafka-features.sh" + KAFKA + "upgrade --feature kraft.version=1",
+                    ClientImpact.NONE,
+                    new ResidualRisk(
+                            "Going back to a static quorum: Kafka does not support it, and a rollback does not need it.")),
+            new StepDescription<>(
+                    MoveControllers.class,
+                    s -> "The quorum's voters are exactly the controllers " + s.voters() + ".",
+                    s -> "kafka-metadata-quorum.sh" + KAFKA + "add-controller | remove-controller",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE));
+
+    private KafkaStepDescriptions() {}
+
+    private static String throttle(long bytesPerSecond) {
+        return " No broker sends or receives more than "
+                + new ByteSize(bytesPerSecond) + " a second between the two sides, unless clients write as fast. The"
+                + " throttle is removed at the end.";
+    }
+
+    /** A sketch does not know the numbers of brokers that run already. */
+    private static String numbered(List<Integer> brokers) {
+        return brokers.isEmpty() ? "the current brokers" : "brokers " + brokers;
+    }
+
+    private static String numbers(List<Integer> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,207 @@
+package io.convoy.plan.form;
+
+import static io.convoy.plan.form.StepPhrases.code;
+import static io.convoy.plan.form.StepPhrases.codes;
+
+import io.convoy.inventory.model.Counted;
+import io.convoy.plan.form.StepDescription.ClientImpact;
+import io.convoy.plan.form.StepDescription.ResidualRisk;
+import io.convoy.plan.model.KubernetesStep.ApplyCluster;
+import io.convoy.plan.model.KubernetesStep.AwaitReaper;
+import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
+import io.convoy.plan.model.KubernetesStep.CheckKubernetes;
+import io.convoy.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
+import io.convoy.plan.model.KubernetesStep.CopySecrets;
+import io.convoy.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
+import io.convoy.plan.model.KubernetesStep.DetachCluster;
+import io.convoy.plan.model.KubernetesStep.KeepVolumes;
+import io.convoy.plan.model.KubernetesStep.Operator;
+import io.convoy.plan.model.KubernetesStep.PauseOperators;
+import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
+import io.convoy.plan.model.KubernetesStep.RebuildPods;
+import io.convoy.plan.model.KubernetesStep.Release;
+import io.convoy.plan.model.KubernetesStep.ReportReleases;
+import io.convoy.plan.model.KubernetesStep.ResumeOperators;
+import io.convoy.plan.model.KubernetesStep.RetireCluster;
+import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Describes the steps between two Kubernetes clusters. */
+final class KubernetesStepDescriptions {
+
+    private static final String ANNOTATION = "cassandra.datastax.com/delete-pvc";
+
+    static final List<StepDescription<?>> ALL = List.of(
+            new StepDescription<>(
+                    CheckKubernetes.class,
+                    s ->
+                            "Both Kubernetes clusters answer, Convoy has the permissions that this plan needs, and no blocker"
+                                    + " was found.",
+                    s -> "kubectl $OLD get k8ssandraclusters,cassandradatacenters; kubectl $NEW auth can-i --list",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    KeepVolumes.class,
+                    s -> s.kept()
+                            ? "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes stay."
+                            : "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes go, as before.",
+                    s -> "kubectl $OLD annotate cassandradatacenters " + String.join(" ", s.datacenters()) + " "
+                            + ANNOTATION + (s.kept() ? "=false --overwrite" : "-"),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    PauseOperators.class,
+                    s -> "The operators " + operators(s.operators()) + " are scaled to zero.",
+                    s -> scale(s.operators(), "0"),
+                    new ClientImpact(
+                            "Nothing: the nodes run on. Until the operators are back, nobody restarts a failed node, and changes"
+                                    + " of K8ssandra resources there are refused or have no effect."),
+                    new ResidualRisk(
+                            "Failed nodes on the old side: watch them yourself until the operators are back.")),
+            new StepDescription<>(
+                    ResumeOperators.class,
+                    s -> "The operators " + operators(s.operators())
+                            + " run again with as many replicas as before, unless another run still needs them paused.",
+                    s -> scale(s.operators(), "N"),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    CopySecrets.class,
+                    s -> "The secrets " + codes(s.all()) + " exist in the new namespace. The superuser's, "
+                            + code(s.superuser()) + ", has the contents of the old one.",
+                    s -> "kubectl $OLD get secrets " + String.join(" ", s.all())
+                            + " -o yaml, and kubectl $NEW create them without uid, resourceVersion and namespace",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    DeleteSecrets.class,
+                    s -> "The copies of " + codes(s.secrets()) + " are deleted from the new namespace.",
+                    s -> "kubectl $NEW delete secrets " + String.join(" ", s.secrets()),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ApplyCluster.class,
+                    s -> "The K8ssandraCluster " + code(name(s))
+                            + " exists on the new side, and all of its nodes are ready."
+                            + (s.changes().isEmpty()
+                                    ? " Its `spec` is that of the old one."
+                                    : " Its `spec` differs from the old one in: " + String.join("; ", s.changes())
+                                            + "."),
+                    s -> "kubectl $NEW apply --server-side --field-manager convoy -f FILE, with this step's manifest;"
+                            + " kubectl $NEW get cassandradatacenters",
+                    new ClientImpact(
+                            "Drivers learn about the new nodes. Drivers with a local datacenter (all current ones) do not use"
+                                    + " them. A policy without one (plain round robin) would send requests there: change it first."),
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    DeleteCluster.class,
+                    s -> "The K8ssandraCluster " + code(s.name())
+                            + " is gone from the new side, with its nodes and volumes.",
+                    s -> "kubectl $NEW delete k8ssandracluster " + s.name(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    DetachCluster.class,
+                    s -> "The K8ssandraCluster " + code(s.name())
+                            + " names no datacenter and no seed outside of itself any more.",
+                    s -> "kubectl $NEW patch k8ssandracluster " + s.name() + " --type merge -p"
+                            + " '{\"spec\":{\"externalDatacenters\":null,\"cassandra\":{\"additionalSeeds\":null}}}'",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    RetireCluster.class,
+                    s -> "The K8ssandraCluster " + code(s.name()) + " of the old side is marked for deletion, and its "
+                            + Counted.of(
+                                    s.nodes().values().stream()
+                                            .mapToInt(List::size)
+                                            .sum(),
+                                    "node") + " have stopped.",
+                    s -> "kubectl $OLD delete k8ssandracluster " + s.name()
+                            + " --wait=false; kubectl $OLD scale statefulsets --replicas 0 -l"
+                            + " cassandra.datastax.com/datacenter",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ClearCluster.class,
+                    s -> "Nothing is left of the K8ssandraCluster " + code(s.name())
+                            + " on the old side; its volumes are deleted.",
+                    s ->
+                            "kubectl $OLD get k8ssandraclusters; kubectl $OLD delete pvc -l cassandra.datastax.com/datacenter="
+                                    + String.join("|", s.datacenters()),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    RebuildPods.class,
+                    s -> "Every pod of " + code(s.datacenter()) + " has copied its ranges from replicas in "
+                            + code(s.source()) + " that it chose itself.",
+                    s -> "curl -X POST 'POD:8080/api/v1/ops/node/rebuild?src_dc=" + s.source() + "' for each pod of "
+                            + s.datacenter() + "; curl 'POD:8080/api/v0/ops/executor/job?job_id=JOB'",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ClearRebuildTask.class,
+                    s -> "k8ssandra-operator has neither an order nor a task to rebuild " + code(s.datacenter()) + ".",
+                    s ->
+                            "kubectl $NEW annotate k8ssandracluster NAME k8ssandra.io/rebuild-dc- k8ssandra.io/dc-replication-;"
+                                    + " kubectl $NEW delete cassandratask DATACENTER-rebuild",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    RebuildByOperator.class,
+                    s -> "The task by which k8ssandra-operator rebuilds " + code(s.datacenter()) + " from "
+                            + code(s.source()) + " has succeeded on every pod.",
+                    s -> "kubectl $NEW edit k8ssandracluster NAME, with spec.cassandra.rebuild.sourceDc: " + s.source()
+                            + " and the annotations k8ssandra.io/rebuild-dc and dc-replication;"
+                            + " kubectl $NEW get cassandratasks -o yaml",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    BackUpDatacenter.class,
+                    s -> "Medusa has a complete backup of " + code(s.datacenter()) + " in its storage.",
+                    s -> "kubectl $NEW create a MedusaBackupJob for " + s.datacenter()
+                            + "; kubectl $NEW get medusabackups",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    AwaitReaper.class,
+                    s -> "Reaper runs on the new side.",
+                    s -> "kubectl $NEW get reapers",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ScrapeMetrics.class,
+                    s -> "The evidence says which of the new pods answer with metrics.",
+                    s -> "curl POD:9000/metrics for each new pod",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ReportReleases.class,
+                    s -> "The evidence says which of the Helm releases "
+                            + codes(s.releases().stream().map(Release::toString).toList())
+                            + " are left on the old side.",
+                    s -> "helm list --all-namespaces, with the old context",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE));
+
+    private KubernetesStepDescriptions() {}
+
+    private static Object name(ApplyCluster step) {
+        return step.manifest().get("metadata") instanceof java.util.Map<?, ?> metadata
+                ? String.valueOf(metadata.get("name"))
+                : "of the manifest";
+    }
+
+    private static String operators(List<Operator> operators) {
+        return codes(operators.stream().map(Operator::toString).toList());
+    }
+
+    private static String scale(List<Operator> operators, String replicas) {
+        return operators.stream()
+                .map(operator -> "kubectl $OLD --namespace " + operator.namespace() + " scale deployment "
+                        + operator.deployment() + " --replicas " + replicas)
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,151 @@
+package io.convoy.plan.form;
+
+import static io.convoy.plan.form.StepDescription.noCommand;
+import static io.convoy.plan.form.StepPhrases.brokers;
+import static io.convoy.plan.form.StepPhrases.code;
+import static io.convoy.plan.form.StepPhrases.codes;
+
+import io.convoy.base.DurationWords;
+import io.convoy.plan.form.StepDescription.ClientImpact;
+import io.convoy.plan.form.StepDescription.ResidualRisk;
+import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
+import io.convoy.plan.model.TwoClusterStep.AwaitWrites;
+import io.convoy.plan.model.TwoClusterStep.CopyAccess;
+import io.convoy.plan.model.TwoClusterStep.DrainTopics;
+import io.convoy.plan.model.TwoClusterStep.DropTopics;
+import io.convoy.plan.model.TwoClusterStep.FoundCluster;
+import io.convoy.plan.model.TwoClusterStep.LeaveGroups;
+import io.convoy.plan.model.TwoClusterStep.MakeTopics;
+import io.convoy.plan.model.TwoClusterStep.MirrorTopics;
+import io.convoy.plan.model.TwoClusterStep.ReadBoth;
+import io.convoy.plan.model.TwoClusterStep.ReadThere;
+import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
+import java.util.List;
+
+/** Describes the steps between two Kafka clusters. */
+final class TwoClusterStepDescriptions {
+
+    static final List<StepDescription<?>> ALL = List.of(
+            new StepDescription<>(
+                    FoundCluster.class,
+                    s -> "The brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
+                            + " form a separate cluster, " + code(s.clusterId())
+                            + ", each in its rack, and their effective settings"
+                            + " match those of the source and of this plan.",
+                    s -> "kafka-cluster.sh cluster-id" + at(s.datacenter()),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    MakeTopics.class,
+                    s -> "Every topic of " + code(s.source()) + " except internal ones exists in "
+                            + code(s.destination())
+                            + " too, with the same partitions and configuration"
+                            + s.forCopies()
+                                    .map(settings -> ", except that MirrorMaker's copies"
+                                            + s.prefix()
+                                                    .map(prefix -> ", named " + code(prefix + "…") + ",")
+                                                    .orElse("") + " have " + code(settings.toString()) + ".")
+                                    .orElse("."),
+                    s -> "kafka-topics.sh" + at(s.source()) + " --describe; kafka-topics.sh" + at(s.destination())
+                            + " --create --topic NAME --partitions N --replication-factor N, for each topic",
+                    ClientImpact.NONE,
+                    new ResidualRisk("The settings of the brokers themselves.")),
+            new StepDescription<>(
+                    CopyAccess.class,
+                    s -> "The ACLs, quotas and SCRAM users of " + code(s.source()) + " are in " + code(s.destination())
+                            + " too, or a person has confirmed that those which are missing are not needed.",
+                    noCommand(),
+                    ClientImpact.NONE,
+                    new ResidualRisk("Passwords: Kafka does not reveal them, so people create the users.")),
+            new StepDescription<>(
+                    DropTopics.class,
+                    s -> "No topic of " + code(s.source()) + " is in " + code(s.destination())
+                            + "; their records had been read, or an override had named them as lost.",
+                    s -> "kafka-topics.sh" + at(s.destination()) + " --delete --topic NAME, for each topic of "
+                            + s.source(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ReadBoth.class,
+                    s -> "Every consumer group with members in " + code(s.source()) + " has members in "
+                            + code(s.destination()) + " that read the same topics.",
+                    s -> members(s.source()) + "; " + members(s.destination()),
+                    new ClientImpact("Consumers read from two clusters for a while, with a group in each."),
+                    new ResidualRisk(
+                            "Consumers that do not commit offsets to Kafka: Convoy cannot see how far they have read.")),
+            new StepDescription<>(
+                    AwaitQuiet.class,
+                    s -> "No record was written to " + code(s.datacenter()) + " between two checks, "
+                            + DurationWords.of(s.apart()) + " apart.",
+                    s -> "kafka-get-offsets.sh" + at(s.datacenter()) + ", twice: the offsets stay the same",
+                    ClientImpact.NONE,
+                    new ResidualRisk(
+                            "A producer that is idle for longer than the time between the checks and then writes to the old"
+                                    + " addresses.")),
+            new StepDescription<>(
+                    AwaitWrites.class,
+                    s -> "Producers write records to " + code(s.datacenter())
+                            + ", or a person has confirmed that there is nothing to write.",
+                    noCommand(),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    DrainTopics.class,
+                    s -> "Every consumer group of " + code(s.datacenter())
+                            + " has committed the end offset of every partition that it reads, and nothing is written"
+                            + " there any more.",
+                    s -> groups(s.datacenter()) + ", until every LAG is 0",
+                    new ClientImpact(
+                            "Records of one key written before and after the switch may be processed out of order."),
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    LeaveGroups.class,
+                    s -> "No consumer group has a live member in " + code(s.datacenter()) + ".",
+                    s -> members(s.datacenter()) + ": there is none",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    MirrorTopics.class,
+                    s -> "A MirrorMaker has copied every partition of " + code(s.source()) + " to "
+                            + code(s.destination())
+                            + (s.behind() == 0
+                                    ? ", up to the last record."
+                                    : ", except for at most " + s.behind() + " records."),
+                    s -> "kafka-get-offsets.sh" + at(s.source()) + "; kafka-get-offsets.sh" + at(s.destination()),
+                    new ClientImpact("The source brokers send all their data once."),
+                    new ResidualRisk("Transactions: their records arrive one by one.")),
+            new StepDescription<>(
+                    TranslateGroups.class,
+                    s -> "Every consumer group of " + code(s.source()) + " has offsets in " + code(s.destination())
+                            + " to continue from"
+                            + (s.apart().isZero()
+                                    ? "."
+                                    : ", unchanged between two checks " + DurationWords.of(s.apart()) + " apart."),
+                    s -> groups(s.source()) + "; " + groups(s.destination()),
+                    new ClientImpact(
+                            "Consumers are stopped from here until they start in the new cluster, for at least a minute."),
+                    new ResidualRisk(
+                            "Duplicates: offsets are translated to the last record known on both sides, so a group may read some"
+                                    + " records twice.")),
+            new StepDescription<>(
+                    ReadThere.class,
+                    s -> "The groups " + codes(s.groups()) + " read from " + code(s.destination())
+                            + " the topics that they read from " + code(s.source()) + ".",
+                    s -> members(s.destination()),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE));
+
+    private TwoClusterStepDescriptions() {}
+
+    private static String members(String datacenter) {
+        return groups(datacenter) + " --members";
+    }
+
+    private static String groups(String datacenter) {
+        return "kafka-consumer-groups.sh" + at(datacenter) + " --describe --all-groups";
+    }
+
+    private static String at(String datacenter) {
+        return " --bootstrap-server $" + datacenter;
+    }
+}
