@@ -57,10 +57,8 @@
     <!-- .ci/full gives each of its lanes its own. -->
     <it.directory>target</it.directory>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
-<<<<<<< HEAD
     <!-- The migrations of the default build often wait for servers, so they run side by side. They share no address and no directory. -->
     <it.forks>2</it.forks>
-=======
     <argLine/>
   </properties>
 
