@@ -28,6 +28,8 @@ final class KafkaProperties {
 
     private static final Pattern WILDCARD_HOST = Pattern.compile("://(0\\.0\\.0\\.0|\\[::])?:");
 
+    private static final Pattern BIND_ADDRESS = Pattern.compile("^(listeners|host\\.name)=", Pattern.MULTILINE);
+
     private KafkaProperties() {}
 
     /** Returns {@code server.properties}, and for KRaft {@code storage-format.args}, by name. */
@@ -51,16 +53,17 @@ final class KafkaProperties {
     }
 
     private static Map<String, String> render(NodeDescription node, Map<String, String> settings) {
-        if (!settings.containsKey(KafkaSettings.LISTENERS) && !settings.containsKey("host.name")) {
-            throw new LabException(
-                    "The order for " + node.node() + " has no listeners, so the node would listen on every interface");
-        }
         // All nodes share one machine, on which a node's own loopback address stands for all of its interfaces.
         for (String key : List.of(KafkaSettings.LISTENERS, "advertised.listeners")) {
             settings.computeIfPresent(
                     key, (unused, value) -> WILDCARD_HOST.matcher(value).replaceAll("://" + node.address() + ":"));
         }
-        return NodeFiles.of(node.toOrder(settings));
+        Map<String, String> files = NodeFiles.of(node.toOrder(settings));
+        if (files.values().stream().noneMatch(text -> BIND_ADDRESS.matcher(text).find())) {
+            throw new LabException(
+                    "The order for " + node.node() + " has no listeners, so the node would listen on every interface");
+        }
+        return files;
     }
 
     /** The lab installs the files, so it is the one that replaces the references. */

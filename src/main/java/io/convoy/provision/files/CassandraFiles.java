@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Renders {@code cassandra.yaml} and {@code cassandra-rackdc.properties}.
  *
  * <p>A key that the order lacks is left to Cassandra's built-in default; directories then lie below {@code cassandra.storagedir}.
- * Only the node's own address is added.
+ * Only the node's own address is added, and for the plan of an earlier release what {@link EarlierOrders} completes.
  */
 final class CassandraFiles {
 
@@ -34,7 +34,7 @@ final class CassandraFiles {
     }
 
     private static String yaml(NodeOrder order) {
-        Map<String, String> settings = new TreeMap<>(order.settings());
+        Map<String, String> settings = EarlierOrders.completeCassandra(order);
         for (String service : List.of("listen", "rpc")) {
             if (!settings.containsKey(service + "_interface")) {
                 order.address().ifPresent(address -> settings.putIfAbsent(service + "_address", address));

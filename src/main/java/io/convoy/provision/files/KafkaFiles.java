@@ -24,7 +24,7 @@ final class KafkaFiles {
         if (!order.software().equals("kafka")) {
             return Map.of("mm2.properties", PropertiesText.of(order.settings()));
         }
-        String properties = PropertiesText.of(serverProperties(order.settings()));
+        String properties = PropertiesText.of(serverProperties(EarlierOrders.completeKafka(order)));
         return order.settings().containsKey(CLUSTER_ID) && !isOnZooKeeper(order.settings())
                 ? Map.of("server.properties", properties, "storage-format.args", formatArguments(order.settings()))
                 : Map.of("server.properties", properties);

@@ -1,0 +1,84 @@
+package io.convoy.provision.files;
+
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.NodePorts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Completes the settings that plans of earlier releases left to the provisioner's own template.
+ *
+ * <p>Only the rendered files get these values. The order's settings stay as they were approved, so a provisioner that lays them over its
+ * template keeps its own listeners and authenticator.
+ */
+final class EarlierOrders {
+    /** Earlier releases moved only clusters with authentication, and Cassandra's built-in default would let every client in. */
+    private static final Map<String, String> CASSANDRA = Map.of(
+            "authenticator", "PasswordAuthenticator",
+            "authorizer", "CassandraAuthorizer",
+            "commitlog_sync", "periodic",
+            "commitlog_sync_period_in_ms", "10000");
+
+    private static final String PLAINTEXT = "PLAINTEXT";
+    private static final String CONTROLLER_NAMES = "controller.listener.names";
+    private static final int BROKER_PORT = 9092;
+    private static final int CONTROLLER_PORT = 9093;
+
+    private EarlierOrders() {}
+
+    /** Present plans copy {@code commitlog_sync} from the source, because no node starts without it. */
+    static Map<String, String> completeCassandra(NodeOrder order) {
+        Map<String, String> settings = new TreeMap<>(order.settings());
+        if (settings.containsKey("auto_bootstrap") && !settings.containsKey("commitlog_sync")) {
+            CASSANDRA.forEach(settings::putIfAbsent);
+        }
+        return settings;
+    }
+
+    /** Adds the rack and plain-text listeners. Secured listeners cannot be derived: the order has none of their settings. */
+    static Map<String, String> completeKafka(NodeOrder order) {
+        Map<String, String> settings = new TreeMap<>(order.settings());
+        if (!settings.containsKey(NodeOrder.NUMBER)
+                || Stream.of("listeners", "advertised.listeners", "host.name", "port")
+                        .anyMatch(settings::containsKey)) {
+            return settings;
+        }
+        settings.putIfAbsent("broker.rack", order.placement().rack());
+        boolean isPlainText = Stream.of("inter.broker.listener.name", "security.inter.broker.protocol")
+                .allMatch(key -> settings.getOrDefault(key, PLAINTEXT).equals(PLAINTEXT));
+        if (isPlainText) {
+            if (settings.containsKey("process.roles")) {
+                settings.putIfAbsent(CONTROLLER_NAMES, "CONTROLLER");
+            }
+            settings.put("listeners", plainListeners(order, settings));
+        }
+        return settings;
+    }
+
+    private static String plainListeners(NodeOrder order, Map<String, String> settings) {
+        String host = order.address()
+                .map(address -> address.contains(":") ? "[" + address + "]" : address)
+                .orElse("");
+        String roles = settings.getOrDefault("process.roles", "broker");
+        List<String> listeners = new ArrayList<>();
+        if (roles.contains("broker")) {
+            listeners.add(PLAINTEXT + "://" + host + ":" + order.ports().getOrDefault(NodePorts.CLIENT, BROKER_PORT));
+        }
+        if (roles.contains("controller")) {
+            String name = settings.getOrDefault(CONTROLLER_NAMES, "").split(",", -1)[0];
+            listeners.add(name + "://" + findControllerEndpoint(host, settings).orElse(host + ":" + CONTROLLER_PORT));
+        }
+        return String.join(",", listeners);
+    }
+
+    private static Optional<String> findControllerEndpoint(String host, Map<String, String> settings) {
+        return Stream.of(settings.getOrDefault("controller.quorum.bootstrap.servers", "")
+                        .split(",", -1))
+                .filter(endpoint -> endpoint.startsWith(host + ":"))
+                .findFirst();
+    }
+}
