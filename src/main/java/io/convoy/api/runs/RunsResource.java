@@ -20,6 +20,7 @@ import jakarta.ws.rs.QueryParam;
 import java.time.Clock;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.jspecify.annotations.Nullable;
 
 /** Runs: what they do, and what people want of them. */
@@ -93,7 +94,7 @@ class RunsResource {
     @Needs(Permission.MOVE_STOP)
     @Path("/{id}/pause")
     @Operation(summary = "Pause a run at its next safe point")
-    public RunSummary pause(@PathParam("id") String id, @Nullable Reason reason) {
+    public RunSummary pause(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
         return RunSummary.of(orders.pause(RunId.parse(id), Reason.of(reason)), rights);
     }
 
@@ -101,7 +102,7 @@ class RunsResource {
     @Needs(Permission.MOVE_START)
     @Path("/{id}/resume")
     @Operation(summary = "Resume a paused run")
-    public RunSummary resume(@PathParam("id") String id, @Nullable Reason reason) {
+    public RunSummary resume(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
         return RunSummary.of(orders.resume(RunId.parse(id), Reason.of(reason)), rights);
     }
 
@@ -110,7 +111,7 @@ class RunsResource {
     @Needs(Permission.MOVE_START)
     @Path("/{id}/retry")
     @Operation(summary = "Retry the step that needs attention")
-    public RunSummary retry(@PathParam("id") String id, @Nullable Reason reason) {
+    public RunSummary retry(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
         return RunSummary.of(orders.retry(RunId.parse(id), Reason.of(reason)), rights);
     }
 
@@ -119,7 +120,7 @@ class RunsResource {
     @Needs(Permission.MOVE_UNDO)
     @Path("/{id}/rollback")
     @Operation(summary = "Roll back all steps, last one first. 409 after the point of no return")
-    public RunSummary rollBack(@PathParam("id") String id, @Nullable Reason reason) {
+    public RunSummary rollBack(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
         return RunSummary.of(orders.rollBack(RunId.parse(id), Reason.of(reason)), rights);
     }
 

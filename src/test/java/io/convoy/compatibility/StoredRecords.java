@@ -1,0 +1,66 @@
+package io.convoy.compatibility;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.convoy.execution.notes.RunNotes;
+import io.convoy.plan.model.Step;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+
+/** Finds the records that are stored as notes or in JSON columns. They have no stored name, so each is identified by its shape. */
+final class StoredRecords {
+    private StoredRecords() {}
+
+    /** Returns one line for each shape, with every property of the record and of the records in it. */
+    static SortedSet<String> listShapes(InterfaceDescription build) {
+        SortedSet<String> shapes = new TreeSet<>();
+        for (java.lang.reflect.Type type : findTypes(build).toList()) {
+            SortedSet<String> facts = new TreeSet<>();
+            build.addMemoryType(facts, "", type);
+            facts.removeIf(fact -> fact.endsWith(":object"));
+            if (!facts.isEmpty()) {
+                shapes.add(String.join(";", facts).replace(" > ", "/"));
+            }
+        }
+        return shapes;
+    }
+
+    private static Stream<java.lang.reflect.Type> findTypes(InterfaceDescription build) {
+        Stream<Class<?>> readers = Stream.of(RunNotes.class, ObjectMapper.class)
+                .flatMap(reader -> build.findClassesMentioning(Type.getInternalName(reader)).stream());
+        Stream<java.lang.reflect.Type> references =
+                build.findClassesMentioning(Type.getInternalName(TypeReference.class)).stream()
+                        .filter(type -> type.getSuperclass() == TypeReference.class)
+                        .map(type -> ((ParameterizedType) type.getGenericSuperclass()).getActualTypeArguments()[0]);
+        return Stream.concat(readers.flatMap(StoredRecords::findRecordLiterals), references)
+                .filter(type -> type.getTypeName().matches(".*io\\.convoy\\.(?!cli|lab|api|ui).*"));
+    }
+
+    private static Stream<Class<?>> findRecordLiterals(Class<?> owner) {
+        ClassNode code = new ClassNode();
+        try {
+            new ClassReader(owner.getName()).accept(code, ClassReader.SKIP_DEBUG);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        List<Class<?>> literals = new ArrayList<>();
+        code.methods.forEach(method -> method.instructions.forEach(instruction -> {
+            if (instruction instanceof LdcInsnNode constant
+                    && constant.cst instanceof Type type
+                    && type.getSort() == Type.OBJECT) {
+                literals.add(InterfaceDescription.load(type.getClassName()));
+            }
+        }));
+        return literals.stream().filter(type -> type.isRecord() && !Step.class.isAssignableFrom(type));
+    }
+}
