@@ -52,7 +52,7 @@ public class WatchStore implements PanacheRepositoryBase<WatchRow, UUID> {
     /** Runs at whose clusters the caller shall look now; nobody else will before {@code due}. */
     public List<RunId> take(Instant now, Instant soonest, Instant due, int most) {
         List<?> runs = getEntityManager()
-                .createNativeQuery(TAKE, UUID.class)
+                .createNativeQuery(TAKE)
                 .setParameter("now", now)
                 .setParameter("soonest", soonest)
                 .setParameter("due", due)

@@ -108,8 +108,9 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
     /** Another number whenever a cluster has been added, changed or removed. */
     @Transactional
     public long version() {
+        // With a result class, Hibernate caches a new plan at every call and then searches all of them at the next.
         return (Long) getEntityManager()
-                .createNativeQuery("select version from inventory_version", Long.class)
+                .createNativeQuery("select version from inventory_version")
                 .getSingleResult();
     }
 
