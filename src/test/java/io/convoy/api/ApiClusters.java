@@ -39,7 +39,7 @@ public final class ApiClusters {
                           - {name: old-1, address: 10.0.0.1, rack: rack1}
                           - {name: old-2, address: 10.0.0.2, rack: rack2}
                           - {name: old-3, address: 10.0.0.3, rack: rack3}
-                    access: {contactPoints: ["10.0.0.1:9042"]}
+                    access: {contactPoints: ["127.66.0.1:9042"]}
                     target:
                       strategy: cassandra-add-datacenter
                       datacenters:

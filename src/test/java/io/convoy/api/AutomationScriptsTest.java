@@ -3,8 +3,8 @@ package io.convoy.api;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.hasSize;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.convoy.InstalledPrograms;
 import io.convoy.PostgresForTests;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
@@ -58,21 +58,25 @@ class AutomationScriptsTest {
 
     @Test
     void aShellScriptForCron() throws Exception {
+        InstalledPrograms.require("curl", "timeout");
         check("with-permit.sh", "sh", command());
     }
 
     @Test
     void aScriptInPython() throws Exception {
+        InstalledPrograms.require("curl", "python3");
         check("with_permit.py", "python3", command());
     }
 
     @Test
     void aProgramInJava() throws Exception {
+        InstalledPrograms.require("curl", "java");
         check("WithPermit.java", "java", command());
     }
 
     @Test
     void aPlaybookOfAnsible() throws Exception {
+        InstalledPrograms.require("curl", "ansible-playbook");
         String command =
                 "command='" + String.join(" ", command().subList(1, command().size())) + "'";
         check(
@@ -83,6 +87,7 @@ class AutomationScriptsTest {
 
     @Test
     void theAuditRecordIsVerifiedWithoutConvoy() throws Exception {
+        InstalledPrograms.require("python3", "openssl");
         Path script = Files.writeString(
                 directory.resolve("verify_audit.py"), documented("verify_audit.py", "docs/security.md"));
         String checkpoint = get("/api/v1/audit/checkpoint").asString();
@@ -116,7 +121,7 @@ class AutomationScriptsTest {
 
     private void check(String name, String interpreter, List<String> words) throws Exception {
         Path script = Files.writeString(directory.resolve(name), documented(name));
-        assumeTrue(isInstalled(interpreter), name + " of docs/automation.md needs " + interpreter);
+
         assertThat(run(interpreter, script, words)).as(output()).isZero();
         assertThat(seen).content().contains("drop old tables");
         get(permits).then().body("items", hasSize(0));
@@ -139,19 +144,6 @@ class AutomationScriptsTest {
                 .matcher(Files.readString(Path.of(page)));
         assertThat(script.find()).as(name).isTrue();
         return script.group(1);
-    }
-
-    private static boolean isInstalled(String interpreter) throws InterruptedException {
-        try {
-            new ProcessBuilder(interpreter, interpreter.equals("sh") ? "-c" : "--version", "true")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private int run(String interpreter, Path script, List<String> words) throws Exception {

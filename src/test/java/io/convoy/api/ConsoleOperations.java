@@ -2,7 +2,7 @@ package io.convoy.api;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.convoy.CompiledClasses;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
@@ -27,15 +27,12 @@ final class ConsoleOperations {
     private ConsoleOperations() {}
 
     static List<HostileCalls.Target> all() {
-        return new ClassFileImporter()
-                .importPath("target/classes/io/convoy/ui").stream()
-                        .filter(type -> type.isAnnotatedWith(Path.class))
-                        .flatMap(type -> Arrays.stream(type.reflect().getDeclaredMethods()))
-                        .filter(method ->
-                                method.isAnnotationPresent(GET.class) || method.isAnnotationPresent(POST.class))
-                        .map(ConsoleOperations::target)
-                        .sorted(Comparator.comparing(HostileCalls.Target::toString))
-                        .toList();
+        return CompiledClasses.listAnnotated("io.convoy.ui", Path.class).stream()
+                .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+                .filter(method -> method.isAnnotationPresent(GET.class) || method.isAnnotationPresent(POST.class))
+                .map(ConsoleOperations::target)
+                .sorted(Comparator.comparing(HostileCalls.Target::toString))
+                .toList();
     }
 
     private static HostileCalls.Target target(Method method) {

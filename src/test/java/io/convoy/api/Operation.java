@@ -1,8 +1,6 @@
 package io.convoy.api;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.convoy.CompiledClasses;
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
 import jakarta.ws.rs.Consumes;
@@ -33,13 +31,10 @@ record Operation(
     private static final String BASE = "/api/v1";
 
     static List<Operation> all() {
-        return new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.convoy.api").stream()
-                        .filter(type -> type.isAnnotatedWith(Path.class))
-                        .map(JavaClass::reflect)
-                        .flatMap(Operation::of)
-                        .sorted(Comparator.comparing(Operation::path).thenComparing(Operation::verb))
-                        .toList();
+        return CompiledClasses.listAnnotated("io.convoy.api", Path.class).stream()
+                .flatMap(Operation::of)
+                .sorted(Comparator.comparing(Operation::path).thenComparing(Operation::verb))
+                .toList();
     }
 
     private static Stream<Operation> of(Class<?> resource) {

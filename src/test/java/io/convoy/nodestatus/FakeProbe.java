@@ -14,7 +14,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
-/** Nodes that exist only here, for clusters whose name begins with {@code fake}: all run unless a test says otherwise. */
+/**
+ * Nodes that exist only here, for clusters whose name begins with {@code fake}: all run unless a test says otherwise.
+ *
+ * <p>All other clusters refuse connections. Otherwise the real probes would try the made-up addresses of every cluster that a test has
+ * asked about, every two seconds until the last test has ended.
+ */
 @Priority(100)
 @ApplicationScoped
 public class FakeProbe implements StatusProbe {
@@ -55,13 +60,17 @@ public class FakeProbe implements StatusProbe {
 
     @Override
     public boolean probes(Cluster cluster) {
+        return isFake(cluster) || cluster.access().isPresent();
+    }
+
+    private static boolean isFake(Cluster cluster) {
         return cluster.name().value().startsWith("fake");
     }
 
     @Override
     public List<ObservedNode> probe(Cluster cluster) {
         awaitSpeech(cluster.name());
-        if (unreachable.contains(cluster.name())) {
+        if (!isFake(cluster) || unreachable.contains(cluster.name())) {
             throw new IllegalStateException("connection refused");
         }
         List<ObservedNode> nodes = new ArrayList<>();
