@@ -30,6 +30,9 @@ tokens:
 clusterSecrets:
   environment: []
   files: []
+  # What inventories may name as "kubernetes:NAMESPACE/NAME", each as NAMESPACE/NAME. Convoy's service account gets a token, and may get
+  # exactly these Secrets.
+  kubernetes: []
 
 # Convoy's settings by their names, for example convoy.four-eyes.environments: production
 settings: {}

@@ -31,7 +31,7 @@ spec:
         {{- end }}
     spec:
       serviceAccountName: {{ include "convoy.name" . }}
-      automountServiceAccountToken: {{ .Values.serviceAccount.token }}
+      automountServiceAccountToken: {{ or .Values.serviceAccount.token (not (empty .Values.clusterSecrets.kubernetes)) }}
       enableServiceLinks: false
       # Calls that are under way end, and the other instances are told.
       terminationGracePeriodSeconds: 60
@@ -75,6 +75,10 @@ spec:
               value: /var/lib/convoy/home
             - name: CONVOY_TOKENS_FILE
               value: /etc/convoy-tokens/tokens
+            {{- with .Values.clusterSecrets.kubernetes }}
+            - name: CONVOY_SECRETS_KUBERNETES
+              value: {{ join "," . | quote }}
+            {{- end }}
             {{- if not .Values.database.own }}
             {{- range $variable, $key := dict "URL" "url" "USERNAME" "username" "PASSWORD" "password" }}
             - name: QUARKUS_DATASOURCE_{{ if eq $key "url" }}JDBC_{{ end }}{{ $variable }}

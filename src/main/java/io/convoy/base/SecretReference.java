@@ -16,7 +16,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Where a secret is to be found, never the secret: {@code env:NAME}, {@code file:/path} or {@code kubernetes:namespace/name}. */
+/** Where a secret is to be found, never the secret: {@code env:NAME}, {@code file:/path} or {@code kubernetes:namespace/name[/key]}. */
 public record SecretReference(@JsonValue String value) {
 
     private static final Pattern FORM =
@@ -43,13 +43,17 @@ public record SecretReference(@JsonValue String value) {
      * {@code convoy.secrets} of the server's configuration lets be named.
      *
      * @param environment where {@code env:} references are looked up
-     * @throws IllegalStateException where it is not to be had; the message says neither whether there is one nor why not
+     * @throws IllegalStateException where it is not to be had; the message does not reveal whether a forbidden secret exists
      */
     public String read(Map<String, String> environment) {
         return find(environment::get).orElseThrow(this::unavailable);
     }
 
-    /** As {@link #read}, for a secret that need not be there. */
+    /**
+     * As {@link #read}, for a secret that need not be there.
+     *
+     * @throws IllegalStateException if an allowed Kubernetes Secret cannot be read: a failed request must not count as "not set"
+     */
     public Optional<String> find(UnaryOperator<@Nullable String> environment) {
         return isAllowed() ? findAsConfigured(environment) : Optional.empty();
     }
@@ -61,6 +65,12 @@ public record SecretReference(@JsonValue String value) {
 
     /** Names the setting that would allow this reference. */
     public String describeAllowance() {
+        if (isKubernetes()) {
+            return KubernetesSecretName.of(this)
+                    .map(secret -> "add " + secret.namespace() + "/" + secret.name() + " to convoy.secrets.kubernetes")
+                    .orElse(
+                            "write kubernetes:NAMESPACE/NAME or kubernetes:NAMESPACE/NAME/KEY, with names that Kubernetes allows");
+        }
         String place = value.substring(value.indexOf(':') + 1);
         return value.startsWith("env:")
                 ? "add " + place + " to convoy.secrets.environment"
@@ -78,7 +88,14 @@ public record SecretReference(@JsonValue String value) {
         if (value.startsWith("env:")) {
             return Optional.ofNullable(environment.apply(place)).map(String::strip);
         }
-        return value.startsWith("file:") ? readFile(Path.of(place)) : Optional.empty();
+        return isKubernetes()
+                ? KubernetesSecretName.of(this).map(KubernetesSecretName::read)
+                : readFile(Path.of(place));
+    }
+
+    /** Whether the reference names a Kubernetes Secret. */
+    public boolean isKubernetes() {
+        return value.startsWith("kubernetes:");
     }
 
     private static Optional<String> readFile(Path file) {
@@ -90,6 +107,9 @@ public record SecretReference(@JsonValue String value) {
     }
 
     private IllegalStateException unavailable() {
+        if (isKubernetes()) {
+            return new IllegalStateException("This server may not read " + value + ": " + describeAllowance());
+        }
         return new IllegalStateException(value + " has no value that this server can use: check that it is set,"
                 + " readable, and allowed by convoy.secrets in the server's configuration");
     }
@@ -106,8 +126,9 @@ public record SecretReference(@JsonValue String value) {
      * @param environment names of variables; one {@code *} in each stands for any text, but never for the beginning of Convoy's own
      * @param directories whose files may be named
      * @param withheld files that never are: they let people into Convoy itself
+     * @param kubernetes patterns of Kubernetes Secrets, see {@link KubernetesSecretName#matches}; none by default
      */
-    record Rules(List<String> environment, List<Path> directories, List<Path> withheld) {
+    record Rules(List<String> environment, List<Path> directories, List<Path> withheld, List<String> kubernetes) {
 
         private static final List<String> USUAL_ENVIRONMENT =
                 List.of("*_CQL", "*_JMX", "*_KAFKA", "*_ZOOKEEPER", "*_TRUST", "*_KEYS", "*_HOOK", "*_HOOK_KEY");
@@ -117,6 +138,7 @@ public record SecretReference(@JsonValue String value) {
             environment = List.copyOf(environment);
             directories = List.copyOf(directories);
             withheld = List.copyOf(withheld);
+            kubernetes = List.copyOf(kubernetes);
         }
 
         /** As the server's configuration has them in {@code convoy.secrets}. */
@@ -133,7 +155,9 @@ public record SecretReference(@JsonValue String value) {
                             .toList(),
                     config.getOptionalValue("convoy.tokens.file", String.class).stream()
                             .map(Path::of)
-                            .toList());
+                            .toList(),
+                    config.getOptionalValues("convoy.secrets.kubernetes", String.class)
+                            .orElse(List.of()));
         }
 
         boolean allow(SecretReference reference) {
@@ -141,7 +165,12 @@ public record SecretReference(@JsonValue String value) {
             if (reference.value().startsWith("env:")) {
                 return environment.stream().anyMatch(pattern -> matches(pattern, place));
             }
-            return reference.value().startsWith("file:") && allowFile(Path.of(place));
+            if (reference.isKubernetes()) {
+                return KubernetesSecretName.of(reference)
+                        .filter(secret -> kubernetes.stream().anyMatch(secret::matches))
+                        .isPresent();
+            }
+            return allowFile(Path.of(place));
         }
 
         private boolean allowFile(Path file) {

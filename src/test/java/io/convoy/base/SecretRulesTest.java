@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretRulesTest {
 
@@ -19,7 +22,8 @@ class SecretRulesTest {
 
     @Test
     void onlyNamesThatAreForClustersAreRead() {
-        SecretReference.Rules rules = new SecretReference.Rules(List.of("*_CQL", "SHARED"), List.of(), List.of());
+        SecretReference.Rules rules =
+                new SecretReference.Rules(List.of("*_CQL", "SHARED"), List.of(), List.of(), List.of());
 
         assertThat(rules.allow(new SecretReference("env:ORDERS_CQL"))).isTrue();
         assertThat(rules.allow(new SecretReference("env:SHARED"))).isTrue();
@@ -30,10 +34,10 @@ class SecretRulesTest {
 
     @Test
     void aPatternNeverCoversConvoysOwnVariables() {
-        assertThat(new SecretReference.Rules(List.of("*"), List.of(), List.of())
+        assertThat(new SecretReference.Rules(List.of("*"), List.of(), List.of(), List.of())
                         .allow(new SecretReference("env:CONVOY_CASSANDRA_PASSWORD")))
                 .isFalse();
-        assertThat(new SecretReference.Rules(List.of("CONVOY_SHARED_CQL"), List.of(), List.of())
+        assertThat(new SecretReference.Rules(List.of("CONVOY_SHARED_CQL"), List.of(), List.of(), List.of())
                         .allow(new SecretReference("env:CONVOY_SHARED_CQL")))
                 .isTrue();
     }
@@ -45,7 +49,8 @@ class SecretRulesTest {
         Path tokens = Files.writeString(secrets.resolve("tokens"), "token");
         Path outside = Files.writeString(directory.resolve("shadow"), "root:hash");
         Path link = Files.createSymbolicLink(secrets.resolve("link"), outside);
-        SecretReference.Rules rules = new SecretReference.Rules(List.of(), List.of(secrets), List.of(tokens));
+        SecretReference.Rules rules =
+                new SecretReference.Rules(List.of(), List.of(secrets), List.of(tokens), List.of());
 
         assertThat(rules.allow(new SecretReference("file:" + allowed))).isTrue();
         for (Path other : List.of(outside, link, tokens, secrets, secrets.resolve("../shadow"), Path.of("/dev/zero"))) {
@@ -53,6 +58,53 @@ class SecretRulesTest {
                     .as(other.toString())
                     .isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "orders/cql, true",
+        "orders/cql/password, true",
+        "orders/cql2, false",
+        "other/cql, false",
+        "orders2/cql, false",
+        "fleet/clicks-login, true",
+        "fleet/convoy-tokens, false",
+        "fleet/convoy-hook, true",
+        "fleet/.., false",
+        "fleet/a/../../b, false",
+        "fleet/a?watch=1, false",
+        "fleet/%61, false"
+    })
+    void onlyListedKubernetesSecretsAreRead(String place, boolean isAllowed) {
+        SecretReference.Rules rules = new SecretReference.Rules(
+                List.of("*"),
+                List.of(Path.of("/")),
+                List.of(),
+                List.of("orders/cql", "fleet/*", "fleet/convoy-hook", "*", "*/*"));
+
+        assertThat(rules.allow(new SecretReference("kubernetes:" + place))).isEqualTo(isAllowed);
+    }
+
+    @Test
+    void noKubernetesSecretIsAllowedByDefault() {
+        assertThat(complaint("kubernetes:orders/cql/password")).endsWith("add orders/cql to convoy.secrets.kubernetes");
+    }
+
+    @Test
+    void aKubernetesReferenceSelectsItsKeyALoginOrTheOnlyValue() {
+        KubernetesSecretName whole = new KubernetesSecretName("orders", "cql", Optional.empty());
+        Map<String, String> login = Map.of("username", "ann\n", "password", "s3cret\n");
+
+        assertThat(whole.selectValue(login)).isEqualTo("ann:s3cret");
+        assertThat(whole.selectValue(Map.of("url", "https://hook\n"))).isEqualTo("https://hook");
+        assertThat(new KubernetesSecretName("orders", "cql", Optional.of("password")).selectValue(login))
+                .isEqualTo("s3cret");
+        assertThatThrownBy(() -> whole.selectValue(Map.of("a", "s3cret", "b", "s3cret")))
+                .hasMessageContaining("[a, b]")
+                .hasMessageNotContaining("s3cret");
+        assertThatThrownBy(() ->
+                        new KubernetesSecretName("orders", "cql", Optional.of("b")).selectValue(Map.of("a", "s3cret")))
+                .hasMessageContaining("[a]");
     }
 
     @Test

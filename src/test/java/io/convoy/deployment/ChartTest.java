@@ -88,6 +88,29 @@ class ChartTest {
     }
 
     @Test
+    void convoyMayGetExactlyTheSecretsThatInventoriesMayName() {
+        List<Manifest> manifests = Chart.rendered(Map.of(
+                "clusterSecrets.kubernetes[0]",
+                "orders/cql",
+                "clusterSecrets.kubernetes[1]",
+                "clicks/scram",
+                "clusterSecrets.kubernetes[2]",
+                "orders/jmx"));
+
+        assertThat(manifests)
+                .filteredOn(manifest -> manifest.kind().equals("Role"))
+                .allSatisfy(role -> assertThat(role.everywhere("verbs")).containsExactly(List.of("get")))
+                .extracting(role -> role.text("metadata", "namespace")
+                        + role.everywhere("resourceNames").toList())
+                .containsExactlyInAnyOrder("orders[[cql, jmx]]", "clicks[[scram]]");
+        assertThat(names(manifests, "RoleBinding")).hasSize(2);
+        Manifest deployment = one(manifests, "Deployment");
+        assertThat(deployment.everywhere("automountServiceAccountToken")).containsExactly(true);
+        assertThat(deployment.everywhere("value")).contains("orders/cql,clicks/scram,orders/jmx");
+        assertThat(names(Chart.rendered(Map.of()), "Role")).isEmpty();
+    }
+
+    @Test
     void aPostgresqlOfItsOwnHasOneInstance() {
         Manifest deployment = one(Chart.rendered(Map.of("database.own", true, "replicas", 3)), "Deployment");
 

@@ -27,11 +27,12 @@ public final class Credentials {
 
     /** A login that an inventory names; throws {@link UnreadableSecret} where there is none. */
     public Login login(SecretReference reference) {
-        String secret = reference
-                .find(environment)
-                .filter(text -> !text.isEmpty())
+        String secret = resolve(reference, false)
                 .orElseThrow(() -> new UnreadableSecret(
-                        reference, "it is not set, not readable, or not allowed by the server's convoy.secrets"));
+                        reference,
+                        reference.isKubernetes() && !reference.isAllowed()
+                                ? reference.describeAllowance()
+                                : "it is not set, not readable, or not allowed by the server's convoy.secrets"));
         try {
             return Login.parse(secret);
         } catch (IllegalArgumentException e) {
@@ -41,9 +42,17 @@ public final class Credentials {
 
     /** A secret that need not be there. */
     public Optional<String> find(SecretReference reference) {
-        Optional<String> secret =
-                configured.contains(reference) ? reference.findAsConfigured(environment) : reference.find(environment);
-        return secret.filter(text -> !text.isEmpty());
+        return resolve(reference, configured.contains(reference));
+    }
+
+    private Optional<String> resolve(SecretReference reference, boolean isConfigured) {
+        try {
+            Optional<String> secret =
+                    isConfigured ? reference.findAsConfigured(environment) : reference.find(environment);
+            return secret.filter(text -> !text.isEmpty());
+        } catch (IllegalStateException e) {
+            throw new UnreadableSecret(reference, String.valueOf(e.getMessage()));
+        }
     }
 
     /** A reference led to nothing that can be used. */

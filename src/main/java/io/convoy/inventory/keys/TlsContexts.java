@@ -99,12 +99,20 @@ public final class TlsContexts {
 
     private char[] password(String key, Store store) {
         return store.password()
-                .map(reference -> secrets.apply(reference)
+                .map(reference -> findPassword(key, reference)
                         .orElseThrow(() -> new UnusableStoreException(key + "Password (" + reference
                                 + ") cannot be used: it is not set, not readable, or not allowed by the server's"
                                 + " convoy.secrets")))
                 .orElse("")
                 .toCharArray();
+    }
+
+    private Optional<String> findPassword(String key, SecretReference reference) {
+        try {
+            return secrets.apply(reference);
+        } catch (IllegalStateException e) {
+            throw new UnusableStoreException(key + "Password (" + reference + ") cannot be used: " + e.getMessage());
+        }
     }
 
     private static UnusableStoreException unusable(String key, Store store, String why) {

@@ -1,5 +1,6 @@
 package io.convoy.kafka.twoclusters;
 
+import io.convoy.base.KubernetesSecretName;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Store;
@@ -28,6 +29,10 @@ record MirrorLogin(KafkaConnection way) {
          *     only where Convoy reads them
          */
         static Variable of(SecretReference reference, String ending) {
+            Optional<KubernetesSecretName> secret = KubernetesSecretName.of(reference);
+            if (secret.isPresent()) {
+                return ofMountedSecret(secret.get(), ending);
+            }
             String place = reference.value().substring(reference.value().indexOf(':') + 1);
             if (reference.value().startsWith("env:")) {
                 String name = place + ending.toUpperCase(java.util.Locale.ROOT);
@@ -38,6 +43,15 @@ record MirrorLogin(KafkaConnection way) {
             return new Variable(
                     "${directory:" + file.substring(0, Math.max(slash, 1)) + ":" + file.substring(slash + 1) + "}",
                     "the file " + file);
+        }
+
+        /** MirrorMaker does not ask Kubernetes: it reads the Secret's keys as files, as a volume presents them. */
+        private static Variable ofMountedSecret(KubernetesSecretName secret, String ending) {
+            String directory = "/etc/convoy/" + secret.namespace() + "/" + secret.name();
+            String file = secret.key()
+                    .map(key -> key + ending.replace('_', '.'))
+                    .orElse(ending.equals("_user") ? "username" : "password");
+            return new Variable("${directory:" + directory + ":" + file + "}", "the file " + directory + "/" + file);
         }
     }
 

@@ -74,6 +74,17 @@ class SecurityTest {
     }
 
     @Test
+    void aMirrorMakerReadsAKubernetesSecretFromItsVolume() {
+        KafkaConnection connection = new KafkaConnection(
+                "access", "10.0.0.1:9094", Optional.of(new SecretReference("kubernetes:clicks/scram")), SCRAM);
+
+        assertThat(new MirrorLogin(connection).properties("old").get("old.sasl.jaas.config"))
+                .contains(
+                        "${directory:/etc/convoy/clicks/scram:username}",
+                        "${directory:/etc/convoy/clicks/scram:password}");
+    }
+
+    @Test
     void aClusterThatLetsEverybodyInAddsNothing() {
         assertThat(new MirrorLogin(way(KafkaSecurity.NONE)).properties("old")).isEmpty();
     }

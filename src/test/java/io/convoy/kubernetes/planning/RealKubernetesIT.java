@@ -20,6 +20,7 @@ import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.KubernetesTrouble;
 import io.convoy.kubernetes.client.LiveSides;
 import io.convoy.kubernetes.client.PatientLook;
+import io.convoy.kubernetes.client.SecretScenarios;
 import io.convoy.kubernetes.client.Sides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What Convoy reads and writes on Kubernetes, with two real API servers and K8ssandra's own definitions. Nothing runs in them: these are
@@ -182,6 +184,15 @@ class RealKubernetesIT {
                         .apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, wrong))
                 .withMessageContaining("spec.cassandra.datacenters")
                 .matches(KubernetesTrouble::isRefusal);
+    }
+
+    @Test
+    void secretReferencesAreResolvedWithinTheAllowListAndTheRole(@TempDir Path directory) throws IOException {
+        try (SecretScenarios secrets = new SecretScenarios(lab, directory)) {
+            secrets.assertAllowedSecretsAreRead();
+            secrets.assertEachRefusalNamesItsRemedy();
+            secrets.assertRotationIsPickedUp();
+        }
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.convoy.base;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The parts of a reference {@code kubernetes:NAMESPACE/NAME} or {@code kubernetes:NAMESPACE/NAME/KEY}. */
+public record KubernetesSecretName(String namespace, String name, Optional<String> key) {
+
+    // These are Kubernetes' own rules, so no part can change the path of the request.
+    private static final Pattern FORM = Pattern.compile("kubernetes:([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)"
+            + "/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)(?:/([-._a-zA-Z0-9]{1,253}))?");
+
+    private static final class StoreHolder {
+        static final KubernetesSecretStore STORE = ServiceLoader.load(
+                        KubernetesSecretStore.class, KubernetesSecretStore.class.getClassLoader())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Empty for other kinds of reference, and for names that Kubernetes does not allow. */
+    public static Optional<KubernetesSecretName> of(SecretReference reference) {
+        Matcher parts = FORM.matcher(reference.value());
+        return parts.matches()
+                ? Optional.of(
+                        new KubernetesSecretName(parts.group(1), parts.group(2), Optional.ofNullable(parts.group(3))))
+                : Optional.empty();
+    }
+
+    String read() {
+        return selectValue(StoreHolder.STORE.read(namespace, name));
+    }
+
+    /** Without a key, a Secret with {@code username} and {@code password} is a login, and any other must have exactly one key. */
+    String selectValue(Map<String, String> data) {
+        if (key.isPresent() && data.containsKey(key.get())) {
+            return data.get(key.get()).strip();
+        }
+        if (key.isEmpty() && data.containsKey("username") && data.containsKey("password")) {
+            return data.get("username").strip() + ":" + data.get("password").strip();
+        }
+        if (key.isEmpty() && data.size() == 1) {
+            return data.values().iterator().next().strip();
+        }
+        throw new IllegalStateException(
+                "The Secret " + namespace + "/" + name + " has the keys " + new TreeSet<>(data.keySet())
+                        + ": name one of them, as in kubernetes:" + namespace + "/" + name + "/KEY");
+    }
+
+    /** A pattern is {@code NAMESPACE/NAME}. A {@code *} in the name never covers Convoy's own Secrets, such as its tokens. */
+    boolean matches(String pattern) {
+        if (!pattern.startsWith(namespace + "/")) {
+            return false;
+        }
+        String namePattern = pattern.substring(namespace.length() + 1);
+        int star = namePattern.indexOf('*');
+        if (star < 0) {
+            return namePattern.equals(name);
+        }
+        String prefix = namePattern.substring(0, star);
+        String suffix = namePattern.substring(star + 1);
+        return name.length() >= prefix.length() + suffix.length()
+                && name.startsWith(prefix)
+                && name.endsWith(suffix)
+                && (!name.startsWith("convoy") || prefix.startsWith("convoy"));
+    }
+}

@@ -1,0 +1,76 @@
+package io.convoy.kubernetes.client;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches Secrets briefly, because they are resolved at every connection. A rotated, deleted or forbidden Secret takes effect when its
+ * entry expires. While the API server does not answer, the last value stays in use, as that of a mounted Secret does.
+ */
+final class CachingSecretReader {
+
+    static final Duration VALUE_LIFETIME = Duration.ofSeconds(30);
+    static final Duration FAILURE_LIFETIME = Duration.ofSeconds(5);
+
+    /** The API server gave no answer about the Secret. */
+    static final class NoAnswerException extends IllegalStateException {
+        NoAnswerException(String message) {
+            super(message);
+        }
+    }
+
+    private final BiFunction<String, String, Map<String, String>> source;
+    private final LongSupplier nanoTime;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+
+    /** @param source reads a Secret by its namespace and name */
+    CachingSecretReader(BiFunction<String, String, Map<String, String>> source, LongSupplier nanoTime) {
+        this.source = source;
+        this.nanoTime = nanoTime;
+    }
+
+    Map<String, String> read(String namespace, String name) {
+        return entries.computeIfAbsent(namespace + "/" + name, key -> new Entry(namespace, name))
+                .read();
+    }
+
+    private final class Entry {
+
+        private final String namespace;
+        private final String name;
+        private @Nullable Map<String, String> data;
+        private String failure = "";
+        private long expiresAt = nanoTime.getAsLong();
+
+        Entry(String namespace, String name) {
+            this.namespace = namespace;
+            this.name = name;
+        }
+
+        synchronized Map<String, String> read() {
+            if (nanoTime.getAsLong() - expiresAt >= 0) {
+                refresh();
+            }
+            if (data == null) {
+                throw new IllegalStateException(failure);
+            }
+            return data;
+        }
+
+        private void refresh() {
+            try {
+                data = source.apply(namespace, name);
+            } catch (IllegalStateException e) {
+                failure = String.valueOf(e.getMessage());
+                if (!(e instanceof NoAnswerException)) {
+                    data = null;
+                }
+            }
+            expiresAt = nanoTime.getAsLong() + (data == null ? FAILURE_LIFETIME : VALUE_LIFETIME).toNanos();
+        }
+    }
+}
