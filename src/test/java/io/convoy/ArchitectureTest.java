@@ -135,6 +135,7 @@ class ArchitectureTest {
                     "cli",
                     Set.of(
                             "base",
+                            "database",
                             "chart",
                             "inventory",
                             "audit",

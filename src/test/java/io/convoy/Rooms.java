@@ -146,7 +146,8 @@ final class Rooms {
             cli.demo                  client output server
             cli.steering              client output
             cli.provisioning          client output
-            cli.commands              client output server demo steering provisioning
+            cli.backup                server
+            cli.commands              client output server demo steering provisioning backup
             """;
 
     static final Map<String, Set<String>> MAY_IMPORT = TABLE.lines()

@@ -3,6 +3,8 @@ package io.convoy.cli.commands;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import io.convoy.base.Refusal;
+import io.convoy.cli.backup.BackupCommand;
+import io.convoy.cli.backup.RestoreCommand;
 import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.steering.SteeringCommands;
@@ -20,6 +22,8 @@ import picocli.CommandLine.Command;
         commandListHeading = "",
         subcommands = {
             UpCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
             CompletionCommand.class,
             ImportCommand.class,
             PlanCommand.class,

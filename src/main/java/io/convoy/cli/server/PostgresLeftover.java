@@ -46,10 +46,15 @@ public final class PostgresLeftover {
         }
         List<String> lines = Files.readAllLines(pidFile);
         // Line 1 is the pid, line 2 the data directory: a pid that was given to somebody else since is not ours to end.
-        if (lines.size() < 2 || !Path.of(lines.get(1)).equals(data)) {
+        if (lines.size() < 2 || !isSameDirectory(Path.of(lines.get(1)), data)) {
             return Optional.empty();
         }
         return ProcessHandle.of(Long.parseLong(lines.get(0).strip()))
                 .filter(process -> process.info().command().orElse("").contains("postgres"));
+    }
+
+    /** A home can be reached by several paths, through symbolic links. */
+    private static boolean isSameDirectory(Path recorded, Path data) throws IOException {
+        return Files.exists(recorded) && Files.isSameFile(recorded, data);
     }
 }

@@ -1,0 +1,43 @@
+package io.convoy.execution.engine;
+
+import io.convoy.base.Actor;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.store.RunStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.util.List;
+
+/** Stops the runs of a restored database, whose clusters may have moved on since the backup. */
+@ApplicationScoped
+public class RestoredRuns {
+
+    private final RunStore store;
+    private final RunMoves moves;
+
+    RestoredRuns(RunStore store, RunMoves moves) {
+        this.store = store;
+        this.moves = moves;
+    }
+
+    /**
+     * Makes every unfinished run need attention, and returns how many there are. They are not merely paused, because resuming a wave
+     * resumes its paused runs, and each of these needs a decision of its own.
+     */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public int stopAll(String backupTime) {
+        List<Run> runs = store.activeRuns();
+        for (Run run : runs) {
+            // A rollback that was requested before the backup would otherwise begin without being asked for again.
+            store.takeRequest(run.id());
+            moves.move(run, Claim.position(run).gaveUp(describe(run, backupTime)), Actor.CONVOY);
+        }
+        return runs.size();
+    }
+
+    private static String describe(Run run, String backupTime) {
+        String reason = run.state().reason();
+        return "Convoy was restored from a backup of " + backupTime + ", and the cluster may have changed since."
+                + " Retry or roll back only if the cluster is still at this step; otherwise abandon the run."
+                + " At the backup the run was " + run.state().word() + (reason.isEmpty() ? "" : ": " + reason);
+    }
+}

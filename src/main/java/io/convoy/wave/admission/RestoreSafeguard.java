@@ -1,0 +1,117 @@
+package io.convoy.wave.admission;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.database.RestoreMarker;
+import io.convoy.execution.engine.RestoredRuns;
+import io.convoy.program.decide.WaveStanding;
+import io.convoy.program.decide.WaveState;
+import io.convoy.wave.store.ProgramStore;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.interceptor.Interceptor;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.logging.Logger;
+
+/**
+ * Keeps a restored database from acting on clusters by itself. It runs before any background work starts.
+ *
+ * <ul>
+ *   <li>Two copies of one database cannot see each other. So a database that {@code convoy restore} has marked starts only when the
+ *       operator confirms, with {@code convoy.restored-from}, that the original is stopped.
+ *   <li>The first start with a value of that setting pauses the waves and stops the runs. This also serves external databases, which
+ *       have no mark. Further starts with the same value change nothing.
+ * </ul>
+ */
+@ApplicationScoped
+class RestoreSafeguard {
+
+    private static final Logger LOG = Logger.getLogger(RestoreSafeguard.class);
+    private static final String RESTORED = "database.restored";
+
+    private final DataSource database;
+    private final ProgramStore program;
+    private final RestoredRuns runs;
+    private final AuditLog audit;
+    private final Clock clock;
+    private final Optional<String> restoredFrom;
+
+    RestoreSafeguard(
+            DataSource database,
+            ProgramStore program,
+            RestoredRuns runs,
+            AuditLog audit,
+            Clock clock,
+            @ConfigProperty(name = "convoy.restored-from") Optional<String> restoredFrom) {
+        this.database = database;
+        this.program = program;
+        this.runs = runs;
+        this.audit = audit;
+        this.clock = clock;
+        this.restoredFrom = restoredFrom;
+    }
+
+    void check(@Observes @Priority(Interceptor.Priority.APPLICATION) StartupEvent event) {
+        Optional<String> marker = findMarker();
+        if (marker.isPresent() && !marker.equals(restoredFrom)) {
+            throw new IllegalStateException("its database was restored from a backup, and two copies must never manage"
+                    + " the same clusters. Make sure that the server from which the backup was taken is stopped and"
+                    + " stays stopped, then start with CONVOY_RESTORED_FROM=" + marker.get());
+        }
+        restoredFrom.ifPresent(backupTime -> QuarkusTransaction.requiringNew().run(() -> stopWorkOnce(backupTime)));
+    }
+
+    private void stopWorkOnce(String backupTime) {
+        // The lock serialises instances that start together.
+        program.lock();
+        String subject = "backup:" + backupTime;
+        if (findMarker().isEmpty() && !audit.marks(subject, RESTORED).isEmpty()) {
+            return;
+        }
+        audit.record(Actor.CONVOY, RESTORED, subject, Map.of("backupTime", backupTime));
+        pauseWaves("Convoy was restored from a backup of " + backupTime);
+        int stopped = runs.stopAll(backupTime);
+        clearMarker();
+        LOG.warnf(
+                "The database was restored from a backup of %s. Waves are paused. Runs that need attention: %d",
+                backupTime, stopped);
+    }
+
+    private void pauseWaves(String reason) {
+        program.waves().forEach((wave, standing) -> {
+            if (standing.state() == WaveState.STARTED) {
+                program.save(
+                        wave,
+                        new WaveStanding(WaveState.PAUSED, standing.failuresBorne()),
+                        Actor.CONVOY.name(),
+                        clock.instant());
+                audit.record(Actor.CONVOY, "wave.paused", wave, Map.of("reason", reason));
+            }
+        });
+    }
+
+    private Optional<String> findMarker() {
+        try (Connection connection = database.getConnection()) {
+            return RestoreMarker.find(connection);
+        } catch (SQLException e) {
+            throw new IllegalStateException("Convoy cannot find out whether its database was restored", e);
+        }
+    }
+
+    private void clearMarker() {
+        try (Connection connection = database.getConnection()) {
+            RestoreMarker.clear(connection);
+        } catch (SQLException e) {
+            throw new IllegalStateException("The restore cannot be confirmed in the database", e);
+        }
+    }
+}

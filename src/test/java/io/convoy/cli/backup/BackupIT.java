@@ -1,0 +1,216 @@
+package io.convoy.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.output.AuditVerdict;
+import io.convoy.cli.server.PostgresLeftover;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backs up the packaged Convoy while runs are in flight, lets it move on, and restores the older state. */
+@Timeout(900)
+class BackupIT {
+
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+    private static final String CLUSTER = """
+   - {name: %s, kind: cassandra, version: 4.1.10, labels: {%s}, target: {strategy: pretend},
+      datacenters: [{name: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}]}
+   """;
+    private static final String INVENTORY = "apiVersion: convoy/v1\nkind: Inventory\nfleet: backup\nclusters:\n"
+            + CLUSTER.formatted("gated", "pretend: PT0.1S, pretend-gate: Continue")
+            + CLUSTER.formatted("slow", "pretend: PT10H");
+
+    @TempDir
+    private Path directory;
+
+    private final List<Process> processes = new ArrayList<>();
+    private final int port = findFreePort();
+    private final ConvoyClient convoy = new ConvoyClient(URI.create("http://127.0.0.1:" + port), Optional.empty());
+
+    @AfterEach
+    void stopEverything() throws IOException {
+        processes.forEach(BackupIT::stop);
+        PostgresLeftover.endIn(home().resolve("postgresql"));
+    }
+
+    @Test
+    void aRestoredServerStartsOnlyWhenConfirmedAndItsRunsWaitForTheOperator() throws Exception {
+        Path backup = directory.resolve("running.zip");
+        Process original = startServer(Map.of());
+        startRuns();
+        await().atMost(LONGEST_WAIT)
+                .until(() -> Files.exists(home().resolve("audit.checkpoints"))
+                        && !readCheckpoints().isEmpty());
+        String key = Files.readString(home().resolve("audit.key"));
+
+        run(0, "backup", backup.toString());
+        assertThat(run(1, "restore", "--replace", backup.toString())).contains("A server is running");
+        answerGateAndAwaitSuccess();
+        String laterCheckpoint = convoy.getAs("/audit/checkpoint", "text/plain").strip();
+        stop(original);
+        assertThat(run(0, "backup", directory.resolve("stopped.zip").toString()))
+                .contains("audit.key");
+
+        String instructions = run(0, "restore", "--replace", backup.toString());
+        assertThat(Path.of(find("kept in (.*)", instructions), "postgresql", "PG_VERSION"))
+                .exists();
+        assertThat(home().resolve("audit.key")).hasContent(key);
+        List<String> restoredCheckpoints = readCheckpoints();
+        String backupTime = find("CONVOY_RESTORED_FROM=(\\S+)", instructions);
+        assertThat(run(1, "up")).contains("CONVOY_RESTORED_FROM=" + backupTime);
+
+        Map<String, String> confirmed = Map.of("CONVOY_RESTORED_FROM", backupTime);
+        Process restored = startServer(confirmed);
+        assertThat(convoy.get("/waves/first").path("state").asText()).isEqualTo("PAUSED");
+        convoy.post("/waves/first/resume", Map.of());
+        for (String cluster : List.of("gated", "slow")) {
+            assertThat(readState(cluster)).isEqualTo("NEEDS_ATTENTION");
+            assertThat(readRun(cluster).toString()).contains("restored from a backup of " + backupTime);
+        }
+        convoy.post(runPath("gated") + "/retry", Map.of());
+        answerGateAndAwaitSuccess();
+        JsonNode verdict = verifyAudit(restoredCheckpoints);
+        assertThat(AuditVerdict.isFine(verdict)).as("%s", verdict).isTrue();
+        assertThat(verifyAudit(List.of(laterCheckpoint)).path("intact").asBoolean())
+                .as("a checkpoint from after the backup shows what was lost")
+                .isFalse();
+
+        convoy.post(runPath("slow") + "/retry", Map.of());
+        stop(restored);
+        startServer(confirmed);
+        assertThat(readState("slow"))
+                .as("after a restart with the same setting")
+                .isIn("RUNNING", "WAITING");
+    }
+
+    private void startRuns() {
+        convoy.postBytes("/inventory/imports?format=yaml", INVENTORY.getBytes(StandardCharsets.UTF_8));
+        for (String cluster : List.of("gated", "slow")) {
+            String plans = "/clusters/" + cluster + "/plans";
+            convoy.post(plans, Map.of());
+            convoy.put(
+                    plans + "/latest/approval",
+                    Map.of(
+                            "digest",
+                            convoy.get(plans + "/latest").path("digest").asText(),
+                            "comment",
+                            ""));
+        }
+        convoy.putYaml(
+                "/program",
+                "limits: {clusters: 2}\nwaves: [{name: first, clusters: [gated, slow]}]"
+                        .getBytes(StandardCharsets.UTF_8));
+        convoy.post("/waves/first/start", Map.of());
+        await().atMost(LONGEST_WAIT)
+                .until(() -> readState("gated").equals("WAITING")
+                        && readState("slow").equals("WAITING"));
+    }
+
+    private void answerGateAndAwaitSuccess() {
+        String gate = find("\"(\\d+-gate)\"", convoy.get(runPath("gated")).toString());
+        convoy.post(runPath("gated") + "/steps/" + gate + "/confirmation", Map.of("comment", "yes"));
+        await().atMost(LONGEST_WAIT).until(() -> readState("gated").equals("SUCCEEDED"));
+    }
+
+    private JsonNode verifyAudit(List<String> checkpoints) {
+        return convoy.post("/audit/verification", Map.of("checkpoints", checkpoints));
+    }
+
+    private List<String> readCheckpoints() throws IOException {
+        return Files.readAllLines(home().resolve("audit.checkpoints"));
+    }
+
+    private JsonNode readRun(String cluster) {
+        return convoy.get("/runs?cluster=" + cluster).at("/items/0");
+    }
+
+    private String readState(String cluster) {
+        return readRun(cluster).path("state").asText();
+    }
+
+    private String runPath(String cluster) {
+        return "/runs/" + readRun(cluster).path("id").asText();
+    }
+
+    private Process startServer(Map<String, String> environment) throws IOException {
+        Process server = start(environment, "up");
+        await().atMost(LONGEST_WAIT).until(() -> !server.isAlive() || convoy.isReady());
+        assertThat(server.isAlive()).as(readOutput(server)).isTrue();
+        return server;
+    }
+
+    private String run(int expectedExitCode, String... arguments) throws IOException, InterruptedException {
+        Process command = start(Map.of(), arguments);
+        int exitCode = command.waitFor();
+        String output = readOutput(command);
+        assertThat(exitCode).as(output).isEqualTo(expectedExitCode);
+        return output;
+    }
+
+    private Process start(Map<String, String> environment, String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:MetaspaceSize=192m",
+                        "-jar",
+                        System.getProperty("convoy.jar"))
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve(processes.size() + ".log").toFile());
+        builder.command().addAll(List.of(arguments));
+        builder.environment().putAll(environment);
+        builder.environment().put("CONVOY_HOME", home().toString());
+        builder.environment().put("CONVOY_PORT", Integer.toString(port));
+        builder.environment().put("CONVOY_AUDIT_CHECKPOINT_EVERY", "1s");
+        Process process = builder.start();
+        processes.add(process);
+        return process;
+    }
+
+    private String readOutput(Process process) throws IOException {
+        return Files.readString(directory.resolve(processes.indexOf(process) + ".log"));
+    }
+
+    private Path home() {
+        return directory.resolve("home");
+    }
+
+    private static void stop(Process process) {
+        process.destroy();
+        process.onExit().join();
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+        return matcher.group(1);
+    }
+
+    private static int findFreePort() {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
