@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerdict;
+import io.convoy.cli.server.ConvoyHome;
 import io.convoy.cli.server.PostgresLeftover;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -22,10 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Backs up the packaged Convoy while runs are in flight, lets it move on, and restores the older state. */
 @Timeout(900)
@@ -101,6 +105,36 @@ class BackupIT {
         assertThat(readState("slow"))
                 .as("after a restart with the same setting")
                 .isIn("RUNNING", "WAITING");
+    }
+
+    @Test
+    void aStoppedHomeOfTheFirstReleaseIsBackedUpWithoutBeingChanged() throws Exception {
+        ConvoyHome home = new ConvoyHome(home()).made();
+        try (EmbeddedPostgres firstRelease = EmbeddedPostgres.builder()
+                .setDataDirectory(home.database())
+                .setCleanDataDirectory(false)
+                .setPGStartupWait(LONGEST_WAIT)
+                .setServerConfig("listen_addresses", "127.0.0.1")
+                .setServerConfig("unix_socket_directories", "")
+                .start()) {
+            Flyway.configure()
+                    .dataSource(firstRelease.getPostgresDatabase())
+                    .target("6")
+                    .load()
+                    .migrate();
+        }
+        String accessRules = Files.readString(home.database().resolve("pg_hba.conf"));
+        Path file = directory.resolve("first-release.zip");
+
+        int exitCode =
+                new CommandLine(new BackupCommand(Map.of("CONVOY_HOME", home().toString()))).execute(file.toString());
+
+        assertThat(exitCode).isZero();
+        assertThat(home.database().resolve("pg_hba.conf")).hasContent(accessRules);
+        assertThat(home().resolve("scratch")).doesNotExist();
+        try (BackupArchive backup = BackupArchive.open(file)) {
+            assertThat(backup.manifest().tables()).contains("run", "audit_entry");
+        }
     }
 
     private void startRuns() {
