@@ -614,7 +614,9 @@
             <configuration>
               <!-- The console gets totals and failures; target/surefire-reports has the rest. A test that is named prints as usual. -->
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
-              <printSummary>false</printSummary>
+              <statelessTestsetInfoReporter>
+                <disable>true</disable>
+              </statelessTestsetInfoReporter>
             </configuration>
             <executions>
               <execution>
