@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The tables of packages and rooms in {@code docs/architecture.md}, as code. */
+/** Enforces the layering that {@code docs/development.md} describes. */
 class ArchitectureTest {
 
     private static final String ROOT = "io.convoy.";

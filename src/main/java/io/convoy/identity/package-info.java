@@ -1,4 +1,4 @@
-/** Who may do what. Its rooms are listed in {@code docs/architecture.md}. */
+/** Defines the roles, permissions and tokens of Convoy's callers. */
 @NullMarked
 package io.convoy.identity;
 

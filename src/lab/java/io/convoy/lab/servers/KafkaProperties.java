@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of a Kafka node in the lab: those that its order gives to any provisioner, with the deviations that {@code docs/lab.md} lists.
+ * The files of a Kafka node in the lab: those that its order gives to any provisioner, with the deviations that {@code docs/development.md} lists.
  */
 final class KafkaProperties {
 

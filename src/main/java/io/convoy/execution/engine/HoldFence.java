@@ -13,7 +13,7 @@ import javax.sql.DataSource;
  * read the holds just before one more was committed.
  *
  * <p>Whoever changes a rule comes before everybody who asks for it later. It has its place in the order of locks that
- * {@code docs/architecture.md} gives.
+ * {@code docs/development.md} gives.
  */
 @ApplicationScoped
 public class HoldFence {
