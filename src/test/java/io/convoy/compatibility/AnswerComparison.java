@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /** Finds what one JSON document has lost or changed against another. Added properties and added elements are not differences. */
 final class AnswerComparison {
-    private static final List<String> IDENTIFIERS = List.of("sequence", "name", "scope", "cluster", "id");
+    private static final List<String> IDENTIFIERS =
+            List.of("sequence", "name", "scope", "cluster", "id", "number", "permission", "receiver");
 
     private final List<String> differences = new ArrayList<>();
 
@@ -33,6 +34,11 @@ final class AnswerComparison {
             differences.add("retyped: " + path + ": " + before + " to " + after);
         } else if (before.isObject()) {
             before.forEachEntry((name, value) -> compare(path + " > " + name, value, after.path(name)));
+        } else if (before.isArray() && before.valueStream().allMatch(JsonNode::isValueNode)) {
+            // Sets are written in any order.
+            before.valueStream()
+                    .filter(value -> after.valueStream().noneMatch(value::equals))
+                    .forEach(value -> differences.add("missing: " + path + ": " + value));
         } else if (before.isArray()) {
             compareElements(path, before, after);
         } else {

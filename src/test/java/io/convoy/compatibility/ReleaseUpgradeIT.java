@@ -1,0 +1,254 @@
+package io.convoy.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.convoy.execution.store.JsonMemory;
+import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.model.ChangePlan;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Opens the fixture of each release with the packaged current build.
+ *
+ * <p>The tests are ordered: the recorded answers are those of the untouched fixture, and the later tests change it.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ReleaseUpgradeIT {
+    private static final String RELEASES = "io.convoy.compatibility.Release#all";
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    /** What a run says of a cluster that is gone. The fork of ZooKeeper waits for its servers to be started. */
+    private static final String ABSENCE =
+            "(?i)connection refused|no answer|timed out|kubeconfig|Starts server|elect a leader|Start zookeeper";
+
+    private static final String RUNS = "select r.id, r.cluster, r.state, r.step, r.reason, r.wait_until from run r"
+            + " join cluster c on c.name = r.cluster where c.fleet ";
+
+    private final Map<Release, UpgradedServer> servers = new HashMap<>();
+    private final Map<Release, List<JsonNode>> realRunsBefore = new HashMap<>();
+
+    @BeforeAll
+    void upgrade() throws Exception {
+        for (Release release : Release.all()) {
+            UpgradedServer server = new UpgradedServer(release);
+            servers.put(release, server);
+            realRunsBefore.put(release, server.query(RUNS + "<> 'simulated'"));
+            server.start();
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        servers.values().forEach(UpgradedServer::close);
+    }
+
+    @Order(1)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void recordedRequestsGetTheRecordedAnswers(Release release) throws Exception {
+        UpgradedServer server = serverOf(release);
+        Map<String, String> ids = new HashMap<>();
+        server.query("select cluster, id from run").forEach(run -> ids.put(text(run, "cluster"), text(run, "id")));
+        List<String> differences = new ArrayList<>();
+        for (JsonNode exchange : release.readJsonLines("requests.jsonl")) {
+            String request = text(exchange, "request");
+            HttpResponse<String> response = replay(server, exchange, ids);
+            boolean isJson =
+                    response.headers().firstValue("Content-Type").orElse("").contains("json");
+            JsonNode answer = isJson ? Release.parse(response.body()) : TextNode.valueOf(response.body());
+            if (response.statusCode() == exchange.path("status").asInt()) {
+                differences.addAll(AnswerComparison.findDifferences(request, exchange.path("answer"), answer));
+            } else {
+                differences.add("status: %s: %s to %d %s"
+                        .formatted(request, exchange.path("status"), response.statusCode(), answer));
+            }
+            if (exchange.has("creates")) {
+                ids.put(text(exchange, "creates"), text(answer, "id"));
+            }
+        }
+        assertExplained(release, "answers", differences);
+    }
+
+    private static HttpResponse<String> replay(UpgradedServer server, JsonNode exchange, Map<String, String> ids)
+            throws IOException, InterruptedException {
+        String[] request = text(exchange, "request").split(" ", 2);
+        ids.forEach((name, id) -> request[1] = request[1].replace("{" + name + "}", id));
+        Map<String, String> headers = new HashMap<>();
+        exchange.path("headers").forEachEntry((name, value) -> headers.put(name, value.asText()));
+        JsonNode body = exchange.path("body");
+        if (body.isObject()) {
+            headers.put("Content-Type", "application/json");
+        }
+        return server.send(
+                request[0], "/api/v1" + request[1], headers, body.isObject() ? body.toString() : body.asText(""));
+    }
+
+    @Order(2)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void theOpenApiDocumentAndTheMetricsAreKept(Release release) throws Exception {
+        UpgradedServer server = serverOf(release);
+        String openApi =
+                server.send("GET", "/q/openapi?format=json", Map.of(), "").body();
+        String metrics = server.send("GET", "/q/metrics", Map.of("Accept", "text/plain"), "")
+                .body();
+
+        List<String> breaks = new ArrayList<>(Facts.findBreaks(
+                SchemaFacts.ofOpenApi(Release.parse(release.read("openapi.json"))),
+                SchemaFacts.ofOpenApi(Release.parse(openApi))));
+        breaks.addAll(Facts.findBreaks(MetricFacts.of(release.read("metrics.txt")), MetricFacts.of(metrics)));
+        assertExplained(release, "interfaces", breaks);
+    }
+
+    /** The server treats memory that it cannot read as forgotten, so no answer would show such a loss. */
+    @Order(3)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void everyPlanAndEveryMemoryIsReadWithoutLoss(Release release) throws Exception {
+        UpgradedServer server = serverOf(release);
+        List<String> losses = new ArrayList<>();
+        Map<String, JsonNode> plans = new HashMap<>();
+        for (JsonNode row : server.query("select cluster, revision, document from plan")) {
+            ChangePlan plan = PlanForm.fromYaml(text(row, "document"));
+            JsonNode stored = Release.parseYaml(text(row, "document"));
+            losses.addAll(AnswerComparison.findDifferences(
+                    "plan of " + text(row, "cluster"), stored, Release.parseYaml(PlanForm.yaml(plan))));
+            plans.put(text(row, "cluster") + "/" + text(row, "revision"), stored);
+        }
+        List<JsonNode> memories = new ArrayList<>(release.readJsonLines("step-memory.jsonl"));
+        memories.addAll(server.query("select r.cluster, r.plan_revision as revision, m.step, m.direction, m.memory"
+                + " from step_memory m join run r on r.id = m.run"));
+        assertThat(memories).isNotEmpty();
+        Map<String, Class<?>> memoryTypes = new InterfaceDescription().findMemoryTypesByStep();
+        for (JsonNode row : memories) {
+            JsonNode plan = Objects.requireNonNull(plans.get(text(row, "cluster") + "/" + text(row, "revision")));
+            String kind = findKind(plan, row);
+            losses.addAll(findLosses("memory of " + kind, text(row, "memory"), memoryTypes.get(kind)));
+        }
+        assertExplained(release, "losses", losses);
+    }
+
+    private static String findKind(JsonNode plan, JsonNode memory) {
+        String pointer = text(memory, "direction").equals("FORWARD") ? "/apply/step" : "/undo/step/step";
+        return plan.path("steps")
+                .valueStream()
+                .filter(step -> text(step, "id").equals(text(memory, "step")))
+                .map(step -> step.at(pointer).asText())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<String> findLosses(String path, String stored, @Nullable Class<?> type) {
+        JsonMemory memory = new JsonMemory(Optional.of(stored));
+        if (type == null) {
+            return List.of("removed: " + path);
+        }
+        if (memory.as(type.asSubclass(Record.class)).isEmpty()) {
+            return List.of("unreadable: " + path + ": " + stored);
+        }
+        return AnswerComparison.findDifferences(
+                path, Release.parse(stored), Release.parse(memory.after().orElseThrow()));
+    }
+
+    @Order(4)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void simulatedRunsContinueToTheirEnds(Release release) throws Exception {
+        UpgradedServer server = serverOf(release);
+        server.call("DELETE", "/holds/cluster:held");
+        for (JsonNode run : server.query(RUNS + "= 'simulated' and r.cluster = 'asking' and r.state <> 'SUCCEEDED'")) {
+            server.call("POST", "/runs/" + text(run, "id") + "/steps/020-gate/confirmation");
+        }
+
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(
+                        server.query(RUNS + "= 'simulated'"))
+                .hasSize(7)
+                .allSatisfy(run -> assertThat(text(run, "state"))
+                        .isEqualTo(text(run, "cluster").startsWith("roll") ? "ROLLED_BACK" : "SUCCEEDED")));
+    }
+
+    @Order(5)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void realRunsWaitInTheirStepsForTheirAbsentClusters(Release release) throws Exception {
+        UpgradedServer server = serverOf(release);
+        assertThat(realRunsBefore.get(release)).hasSizeGreaterThanOrEqualTo(5);
+        for (JsonNode before : Objects.requireNonNull(realRunsBefore.get(release))) {
+            JsonNode run = await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(
+                            () -> readAndRetryIfOverdue(server, before),
+                            now -> text(now, "state").equals("WAITING")
+                                    && !now.path("wait_until").equals(before.path("wait_until")));
+
+            assertThat(run.path("step")).as("%s", run).isEqualTo(before.path("step"));
+            assertThat(text(run, "reason")).as("%s", run).containsPattern(ABSENCE);
+        }
+    }
+
+    /** A step's time limit has passed unless the fixture is new, and an operator would then retry it. */
+    private static JsonNode readAndRetryIfOverdue(UpgradedServer server, JsonNode before) throws Exception {
+        JsonNode run = server.query(RUNS + "<> 'simulated' and r.id = '" + text(before, "id") + "'")
+                .get(0);
+        if (text(run, "state").equals("NEEDS_ATTENTION")) {
+            assertThat(text(run, "reason")).contains("its limit is");
+            server.call("POST", "/runs/" + text(run, "id") + "/retry");
+        }
+        return run;
+    }
+
+    @Order(6)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void theAuditRecordOfBothBuildsIsIntactAndNothingWasSetAside(Release release) throws Exception {
+        UpgradedServer server = serverOf(release);
+        JsonNode verification = server.call("GET", "/audit/verification");
+
+        assertThat(verification.path("intact").asBoolean())
+                .as("%s", verification)
+                .isTrue();
+        assertThat(verification.at("/history/violations"))
+                .as("%s", verification)
+                .isEmpty();
+        assertThat(server.call("GET", "/unreadable").path("items")).isEmpty();
+        assertThat(server.readLog()).doesNotContain(" ERROR ", "is not a valid");
+    }
+
+    private static void assertExplained(Release release, String subject, List<String> differences) throws IOException {
+        List<String> unexplained = release.withoutExplained(differences);
+        Path report = Files.write(Path.of("target", "unexplained-" + subject + "-" + release + ".txt"), unexplained);
+        assertThat(unexplained)
+                .as("Restore what %s lists, or give a reason in %s", report, release.file("differences.txt"))
+                .isEmpty();
+    }
+
+    private UpgradedServer serverOf(Release release) {
+        return Objects.requireNonNull(servers.get(release));
+    }
+
+    private static String text(JsonNode object, String property) {
+        return object.path(property).asText();
+    }
+}
