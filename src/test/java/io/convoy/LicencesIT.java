@@ -36,6 +36,8 @@ class LicencesIT {
                 .path("components");
 
         assertThat(components).hasSizeGreaterThan(100);
+        assertThat(elements(components).map(component -> component.path("name").asText()))
+                .contains("htmx.org");
         List<String> others = elements(components)
                 .filter(component -> licences(component).noneMatch(FREE::contains))
                 .map(component -> component.path("purl").asText())

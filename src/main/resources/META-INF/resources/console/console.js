@@ -19,12 +19,23 @@
     if (live.textContent !== words) live.textContent = words;
     live.classList.toggle('stale', stale);
   };
+  // The page is fetched at most once per interval. htmx's own throttle would drop the last change of a burst.
+  const refreshInterval = 900;
+  let refreshTimer = null;
+  let lastRefresh = -Infinity;
+  const refresh = () => {
+    refreshTimer ??= setTimeout(() => {
+      refreshTimer = null;
+      lastRefresh = performance.now();
+      live.dispatchEvent(new Event('news'));
+    }, Math.max(0, lastRefresh + refreshInterval - performance.now()));
+  };
   const hear = event => {
     pulse = event.data;
     lost = false;
     due = Date.now() + silence;
     if (!behind) heard = Date.now();
-    if (behind || event.type === 'news') live.dispatchEvent(new Event('news'));
+    if (behind || event.type === 'news') refresh();
     tell();
   };
   const hangUp = wait => {
@@ -48,10 +59,10 @@
     source.addEventListener('error', () => lose(pause));
   };
   if (pulse) {
-    document.addEventListener('htmx:finally:request', event => {
+    document.addEventListener('htmx:afterRequest', event => {
       if (event.target.id !== 'page') return;
-      const {response, text} = event.detail.ctx;
-      behind = text === undefined || response.status >= 500;
+      const {status} = event.detail.xhr;
+      behind = status === 0 || status >= 500;
       tell();
     });
     // A browser has six connections to a server: tabs in the background keep none.

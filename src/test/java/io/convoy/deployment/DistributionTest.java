@@ -36,6 +36,13 @@ class DistributionTest {
         assertThat(find("appVersion: (.*)", "k8s/chart/convoy/Chart.yaml")).isEqualTo(version);
     }
 
+    @Test
+    void theConsoleLoadsTheDeclaredVersionOfHtmx() throws IOException {
+        String script = find("src=\"(/webjars/htmx.*?)\"", "src/main/resources/templates/layout.html");
+
+        assertThat(getClass().getResource("/META-INF/resources" + script)).isNotNull();
+    }
+
     private static String find(String regex, String file) throws IOException {
         Matcher matcher = Pattern.compile(regex).matcher(Files.readString(Path.of(file)));
         assertThat(matcher.find()).as("%s in %s", regex, file).isTrue();
