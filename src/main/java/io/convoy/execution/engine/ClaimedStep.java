@@ -30,8 +30,6 @@ public record ClaimedStep(
 
     /** What is to be brought about: the step, or its undo on the way back. */
     Step step() {
-        return direction == Direction.FORWARD
-                ? planned.apply()
-                : planned.undo().step().orElseThrow();
+        return direction.selectStep(planned).orElseThrow();
     }
 }

@@ -18,13 +18,11 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Active;
-import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.plan.model.GeneralStep;
-import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -126,14 +124,14 @@ public class RunOverrides {
         return plans.ifReadable(run)
                 .filter(plan -> run.state() instanceof Active)
                 .map(plan -> Position.of(run, plan))
-                .filter(position -> findStep(position)
+                .filter(position -> position.findCurrentStep()
                         .filter(step -> !(step instanceof GeneralStep.PointOfNoReturn))
                         .isPresent())
                 .map(position -> findRequirement(position, noteStore.open(run.id())));
     }
 
     private Requirement findRequirement(Position position, RunNotes notes) {
-        Step step = findStep(position).orElseThrow();
+        Step step = position.findCurrentStep().orElseThrow();
         List<StepObjection> guarded = guards.listUnacceptedLosses(step, position, notes);
         return guarded.isEmpty()
                 ? new Requirement(UnrepeatedChecks.findRisk(step).stream().toList(), false)
@@ -167,8 +165,8 @@ public class RunOverrides {
         if (!currentId(position).equals(step)) {
             throw Refusal.conflict("Only the current step can be overridden, which is " + currentId(position));
         }
-        Step current =
-                findStep(position).orElseThrow(() -> Refusal.conflict("Step " + step + " has no undo to override"));
+        Step current = position.findCurrentStep()
+                .orElseThrow(() -> Refusal.conflict("Step " + step + " has no undo to override"));
         if (current instanceof GeneralStep.PointOfNoReturn) {
             throw Refusal.conflict("The point of no return cannot be overridden. To pass it: ./convoy answer "
                     + run.cluster() + " " + step);
@@ -211,12 +209,5 @@ public class RunOverrides {
 
     private static StepId currentId(Position position) {
         return position.plan().steps().get(position.step()).id();
-    }
-
-    private static Optional<Step> findStep(Position position) {
-        PlannedStep planned = position.plan().steps().get(position.step());
-        return position.direction() == Direction.FORWARD
-                ? Optional.of(planned.apply())
-                : planned.undo().step();
     }
 }

@@ -109,7 +109,7 @@ public class Runs {
     public boolean asksPerson(Run run) {
         return run.state() instanceof Active at
                 && plans.ifReadable(run)
-                        .flatMap(plan -> towards(at.direction(), plan.steps().get(at.step())))
+                        .flatMap(plan -> at.direction().selectStep(plan.steps().get(at.step())))
                         .filter(Step::asksPerson)
                         .isPresent();
     }
@@ -236,8 +236,8 @@ public class Runs {
     public void confirm(RunId id, StepId step, String comment, Actor by) {
         Run run = existing(id);
         refuseIfFinal(run, "confirmed");
-        Direction direction = run.state() instanceof Active active ? active.direction() : Direction.FORWARD;
-        Optional<Step> asking = towards(direction, stepOf(run, step)).filter(Step::takesAnswer);
+        Direction direction = run.state().currentDirection();
+        Optional<Step> asking = direction.selectStep(stepOf(run, step)).filter(Step::takesAnswer);
         // A deletion cannot be confirmed in advance, only while the step asks for it.
         boolean awaitsConfirmation = findRequest(run, step, direction)
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
@@ -248,12 +248,6 @@ public class Runs {
         }
         confirmations.confirm(new ConfirmationStore.Asked(id, step, direction), comment, by, clock.instant());
         moves.confirmed(run, step, comment, by);
-    }
-
-    private static Optional<Step> towards(Direction direction, PlannedStep planned) {
-        return direction == Direction.FORWARD
-                ? Optional.of(planned.apply())
-                : planned.undo().step();
     }
 
     private PlannedStep stepOf(Run run, StepId step) {

@@ -8,6 +8,7 @@ import io.convoy.plan.model.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,11 @@ public record Position(ChangePlan plan, int step, Direction direction) {
 
     public boolean isSameAs(Position other) {
         return step == other.step && direction == other.direction;
+    }
+
+    /** Returns the current step, or its undo during a rollback; empty if it has none. */
+    public Optional<Step> findCurrentStep() {
+        return direction.selectStep(plan.steps().get(step));
     }
 
     /** The steps that are done and have not been taken back. */

@@ -1,6 +1,9 @@
 package io.convoy.execution.run;
 
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Where a run stands, offering only its legal moves.
@@ -22,7 +25,19 @@ public sealed interface RunState {
     /** Which way a run is going through its steps. */
     enum Direction {
         FORWARD,
-        BACK
+        BACK;
+
+        /** Returns what a run executes for a planned step: the step going forwards, and its undo, if it has one, going back. */
+        public Optional<Step> selectStep(PlannedStep planned) {
+            return this == FORWARD
+                    ? Optional.of(planned.apply())
+                    : planned.undo().step();
+        }
+    }
+
+    /** Returns the run's direction; that of a run that has not started or has ended is forwards. */
+    default Direction currentDirection() {
+        return this instanceof Active active ? active.direction() : Direction.FORWARD;
     }
 
     /** Admitted, nothing done yet. */

@@ -4,7 +4,6 @@ import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * The step that a run is about to take, or to go on with.
@@ -20,10 +19,7 @@ public record UpcomingStep(PlannedStep planned, RunState.Direction direction, bo
 
     /** Whether it has been begun and cannot be left before it ends. */
     public boolean isInItsMidst() {
-        return begun
-                && !(isWayBack() ? planned.undo().step() : Optional.of(planned.apply()))
-                        .map(Step::interruptible)
-                        .orElse(true);
+        return begun && !direction.selectStep(planned).map(Step::interruptible).orElse(true);
     }
 
     public boolean passesReturn() {

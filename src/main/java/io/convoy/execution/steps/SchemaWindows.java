@@ -8,7 +8,6 @@ import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.KubernetesStep.DeleteCluster;
-import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +56,7 @@ final class SchemaWindows {
         for (Step step : isForward ? position.done() : position.takenBack()) {
             isLeaving = removesNodes(step, isForward) || (isLeaving && !replicatesAuth(step));
         }
-        PlannedStep planned = position.plan().steps().get(position.step());
-        Optional<Step> present =
-                isForward ? Optional.of(planned.apply()) : planned.undo().step();
+        Optional<Step> present = position.findCurrentStep();
         return isLeaving
                 || (hasBegun
                         && present.filter(step -> removesNodes(step, isForward)).isPresent());

@@ -82,9 +82,8 @@ record RunView(
                     "Are these nodes deleted, with their data?",
                     "Convoy sees only whether their ports are closed."));
         }
-        boolean back = run.state() instanceof RunState.Active active && active.direction() == RunState.Direction.BACK;
-        Optional<Step> step =
-                back ? at.planned().undo().step() : Optional.of(at.planned().apply());
+        boolean back = run.state().currentDirection() == RunState.Direction.BACK;
+        Optional<Step> step = run.state().currentDirection().selectStep(at.planned());
         return step.filter(Step::asksPerson)
                 // Also during each look at the step, or the form would vanish under whoever is writing in it.
                 .filter(asking -> run.state().isDriven())

@@ -74,12 +74,12 @@ final class RunExplanation {
                     Optional.of(keeper.get().kind()),
                     keeper.get().release());
         }
-        boolean isBack = run.state() instanceof RunState.Active active && active.direction() == RunState.Direction.BACK;
+        boolean isBack = run.state().currentDirection() == RunState.Direction.BACK;
         String at = step.map(one -> (isBack ? "the undo of step " : "step ")
                         + one.planned().id() + ", " + one.planned().title())
                 .orElse("its first step");
-        Optional<Step> current = step.flatMap(one ->
-                isBack ? one.planned().undo().step() : Optional.of(one.planned().apply()));
+        Optional<Step> current =
+                step.flatMap(one -> run.state().currentDirection().selectStep(one.planned()));
         if (current.filter(Step::asksPerson).isPresent()) {
             // The command refuses to pass the point of no return unless the step is named.
             String named = current.get() instanceof GeneralStep.PointOfNoReturn
