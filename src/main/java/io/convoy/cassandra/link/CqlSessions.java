@@ -45,6 +45,7 @@ final class CqlSessions implements AutoCloseable {
 
     private final SharedNetty netty = new SharedNetty();
     private final Patience patience;
+    private @Nullable DriverConfigLoader sharedConfiguration;
 
     CqlSessions(Patience patience) {
         this.patience = patience;
@@ -133,7 +134,15 @@ final class CqlSessions implements AutoCloseable {
         }
     }
 
-    private DriverConfigLoader configuration() {
+    /** Parsing the driver's defaults takes longer than opening a session, so all sessions share one configuration. */
+    private synchronized DriverConfigLoader configuration() {
+        if (sharedConfiguration == null) {
+            sharedConfiguration = new FixedConfigLoader(parseConfiguration().getInitialConfig());
+        }
+        return sharedConfiguration;
+    }
+
+    private DriverConfigLoader parseConfiguration() {
         return DriverConfigLoader.programmaticBuilder()
                 .withString(DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, "BasicLoadBalancingPolicy")
                 .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, patience.connect())

@@ -50,14 +50,12 @@ final class LookAhead {
         Active at = Claim.position(run);
         PlannedStep planned = plan.steps().get(at.step());
         List<Attempt> earlier = store.attempts(run.id(), planned.id(), at.direction());
+        List<Attempt> forward = at.direction() == Direction.FORWARD
+                ? earlier
+                : store.attempts(run.id(), planned.id(), Direction.FORWARD);
         boolean begun = !earlier.isEmpty() && earlier.get(earlier.size() - 1).isOpen();
         UpcomingStep ahead = new UpcomingStep(planned, at.direction(), begun, guards.longest(planned.expected()));
         return new Prospect(
-                plan,
-                ahead,
-                earlier,
-                !store.attempts(run.id(), planned.id(), Direction.FORWARD).isEmpty(),
-                store.untold(run.id()),
-                guards.withheld(run, ahead, now));
+                plan, ahead, earlier, !forward.isEmpty(), store.untold(run.id()), guards.withheld(run, ahead, now));
     }
 }

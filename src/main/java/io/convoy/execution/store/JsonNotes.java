@@ -31,7 +31,8 @@ public final class JsonNotes implements RunNotes {
 
     @Override
     public synchronized <N extends Record> Optional<N> find(String key, Class<N> type) {
-        return Optional.ofNullable(current(key).get(key)).map(json -> read(json, type));
+        Optional<String> change = changes.get(key);
+        return (change != null ? change : findStored(key)).map(json -> read(json, type));
     }
 
     @Override
@@ -49,16 +50,29 @@ public final class JsonNotes implements RunNotes {
         changes.put(key, Optional.empty());
     }
 
-    /** The JSON to store by key; an empty value deletes the note. */
+    /** Returns the JSON to store by key; an empty value deletes the note. Notes that are known to be stored already are left out. */
     synchronized Map<String, Optional<String>> changes() {
-        return Map.copyOf(changes);
+        Map<String, Optional<String>> unsaved = new HashMap<>(changes);
+        unsaved.entrySet()
+                .removeIf(change ->
+                        change.getValue().isPresent() && change.getValue().get().equals(stored.get(change.getKey())));
+        return unsaved;
     }
 
-    private Map<String, String> current(String prefix) {
+    private Optional<String> findStored(String key) {
+        load(key);
+        return Optional.ofNullable(stored.get(key));
+    }
+
+    private void load(String prefix) {
         if (loadedPrefixes.stream().noneMatch(prefix::startsWith)) {
             stored.putAll(storedByPrefix.apply(prefix));
             loadedPrefixes.add(prefix);
         }
+    }
+
+    private Map<String, String> current(String prefix) {
+        load(prefix);
         Map<String, String> current = new TreeMap<>(stored);
         changes.forEach((key, json) -> current.compute(key, (same, before) -> json.orElse(null)));
         current.keySet().removeIf(key -> !key.startsWith(prefix));

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.convoy.base.Digest;
 import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.model.ChangePlan;
+import java.util.function.Supplier;
 
 /** The plans that were read last. A run asks for its plan at every step, and a large one takes a while to read. */
 final class ParsedPlans {
@@ -20,8 +21,8 @@ final class ParsedPlans {
     private record Reading(ChangePlan plan, int characters) {}
 
     /** The plan that the document holds; a document whose bytes are not those of the digest was tampered with. */
-    ChangePlan get(Digest digest, String document) {
-        return readings.get(digest, asked -> read(asked, document)).plan();
+    ChangePlan get(Digest digest, Supplier<String> document) {
+        return readings.get(digest, asked -> read(asked, document.get())).plan();
     }
 
     private static Reading read(Digest digest, String document) {

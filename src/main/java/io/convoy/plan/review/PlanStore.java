@@ -18,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The table of plans, within the transaction of the caller. */
@@ -35,11 +36,22 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
                 .executeUpdate();
     }
 
+    /** Each poll of a run calls this, so the document is fetched only if its plan is not cached. */
     Optional<PlanRevision> find(ClusterName cluster, int revision) {
-        return find("cluster = ?1 and revision = ?2", cluster.value(), revision)
-                .firstResultOptional()
-                .map(this::revision);
+        return getEntityManager()
+                .createQuery(
+                        "select id, digest, createdAt, createdBy from PlanRow where cluster = ?1 and revision = ?2",
+                        PlanHeader.class)
+                .setParameter(1, cluster.value())
+                .setParameter(2, revision)
+                .getResultList()
+                .stream()
+                .findFirst()
+                .map(header -> revision(cluster.value(), revision, header, () -> findById(header.id()).document));
     }
+
+    /** The columns of a plan's row that are needed besides its document. */
+    private record PlanHeader(Long id, String digest, Instant createdAt, String createdBy) {}
 
     Optional<PlanRevision> latest(ClusterName cluster) {
         return find("cluster = ?1 order by revision desc", cluster.value())
@@ -110,20 +122,25 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
                 .collect(Collectors.toSet());
     }
 
-    /** Refuses one that cannot be read; the transaction goes on. */
     private PlanRevision revision(PlanRow row) {
+        PlanHeader header = new PlanHeader(row.id, row.digest, row.createdAt, row.createdBy);
+        return revision(row.cluster, row.revision, header, () -> row.document);
+    }
+
+    /** Refuses one that cannot be read; the transaction goes on. */
+    private PlanRevision revision(String cluster, int revision, PlanHeader header, Supplier<String> document) {
         try {
-            Digest digest = new Digest(row.digest);
+            Digest digest = new Digest(header.digest());
             return new PlanRevision(
-                    new ClusterName(row.cluster),
-                    row.revision,
+                    new ClusterName(cluster),
+                    revision,
                     digest,
-                    parsed.get(digest, row.document),
-                    row.createdAt,
-                    new Actor(row.createdBy));
+                    parsed.get(digest, document),
+                    header.createdAt(),
+                    new Actor(header.createdBy()));
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw Refusal.conflict("Revision " + row.revision + " of the plan of cluster " + row.cluster
-                    + " cannot be read (" + e.getMessage() + "): plan the cluster again");
+            throw Refusal.conflict("Revision " + revision + " of the plan of cluster " + cluster + " cannot be read ("
+                    + e.getMessage() + "): plan the cluster again");
         }
     }
 }
