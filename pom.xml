@@ -38,7 +38,6 @@
     <!-- templates/layout.html names this version too. -->
     <htmx.version>2.0.10</htmx.version>
     <jspecify.version>1.0.0</jspecify.version>
-    <db-scheduler.version>16.12.0</db-scheduler.version>
     <archunit.version>1.4.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <helm-java.version>0.0.21</helm-java.version>
@@ -372,13 +371,6 @@
           <artifactId>windows-amd64</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <!-- The peer that SchedulerBench measures; nothing else uses it. -->
-      <groupId>com.github.kagkarlsson</groupId>
-      <artifactId>db-scheduler</artifactId>
-      <version>${db-scheduler.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -1,6 +1,6 @@
 package io.convoy;
 
-import io.convoy.execution.dispatch.QuartzTables;
+import io.convoy.execution.scheduler.QuartzTables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -35,10 +35,10 @@ final class Rooms {
             execution.run             notes
             execution.guard           notes run
             execution.store           notes run
-            execution.turns           store
-            execution.engine          notes run guard store turns
-            execution.dispatch        turns engine
-            execution.watch           run store turns
+            execution.triggers
+            execution.engine          notes run guard store triggers
+            execution.scheduler       triggers engine
+            execution.watch           run store triggers
             execution.latency         run store
             execution.lease           run store
             execution.steps           run guard store lease

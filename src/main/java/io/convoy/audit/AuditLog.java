@@ -47,6 +47,11 @@ public class AuditLog {
         pending.add(new PendingEntry(actor, act, subject, json(details)));
     }
 
+    /** Appends the transaction's entries now. It is called just before the commit, by code whose locks follow the head of the log. */
+    public void flush() {
+        pending.flush();
+    }
+
     /**
      * Entries in their order.
      *

@@ -37,6 +37,14 @@ class PendingEntries {
         present.entries.add(entry);
     }
 
+    /** Writes the entries that the caller's transaction has added so far. */
+    void flush() {
+        AtTheEnd pending = (AtTheEnd) transactions.getResource(PendingEntries.class);
+        if (pending != null) {
+            pending.beforeCompletion();
+        }
+    }
+
     private void write(List<PendingEntry> entries) {
         AuditChain chain = table.lockHead();
         Instant now = clock.instant();
@@ -57,7 +65,10 @@ class PendingEntries {
 
         @Override
         public void beforeCompletion() {
-            write(entries);
+            if (!entries.isEmpty()) {
+                write(entries);
+                entries.clear();
+            }
         }
 
         @Override

@@ -15,10 +15,10 @@ import java.util.function.Predicate;
 public record DatabaseTrouble(SQLException cause) {
 
     /**
-     * The beginnings of SQLSTATE: the connection, a server that only reads, a rollback that others brought about, what is used up,
+     * The beginnings of SQLSTATE: the connection, a server that only reads, a transaction that was idle too long, a rollback that others brought about, what is used up,
      * an operator, the system, and what the server has no word for, such as a file that may grow no further.
      */
-    private static final List<String> STATES = List.of("08", "25006", "40", "53", "57", "58", "XX");
+    private static final List<String> STATES = List.of("08", "25006", "25P03", "40", "53", "57", "58", "XX");
 
     private static final String DATA_EXCEPTION = "22";
 

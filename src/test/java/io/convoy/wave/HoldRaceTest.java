@@ -13,7 +13,7 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.ClusterName;
 import io.convoy.database.DatabaseTrouble;
 import io.convoy.execution.engine.Runs;
-import io.convoy.execution.turns.Turns;
+import io.convoy.execution.triggers.RunTriggers;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.admission.Waves;
@@ -46,7 +46,7 @@ class HoldRaceTest {
     private final Holds holds;
     private final Waves waves;
     private final Runs runs;
-    private final Turns turns;
+    private final RunTriggers triggers;
     private final AuditLog audit;
     private final PretendedFleet fleet;
     private final Clock clock;
@@ -58,11 +58,18 @@ class HoldRaceTest {
     private List<ClusterName> coming = List.of();
     private long begin;
 
-    HoldRaceTest(Holds holds, Waves waves, Runs runs, Turns turns, AuditLog audit, PretendedFleet fleet, Clock clock) {
+    HoldRaceTest(
+            Holds holds,
+            Waves waves,
+            Runs runs,
+            RunTriggers triggers,
+            AuditLog audit,
+            PretendedFleet fleet,
+            Clock clock) {
         this.holds = holds;
         this.waves = waves;
         this.runs = runs;
-        this.turns = turns;
+        this.triggers = triggers;
         this.audit = audit;
         this.fleet = fleet;
         this.clock = clock;
@@ -130,7 +137,7 @@ class HoldRaceTest {
     private void claim() {
         runs.active()
                 .forEach(run -> inTransaction(() -> {
-                    turns.nudge(run.id());
+                    triggers.wakeUp(run.id());
                     return run;
                 }));
     }

@@ -10,7 +10,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.ClaimedStep;
 import io.convoy.execution.engine.RunLedger;
 import io.convoy.execution.run.Run;
-import io.convoy.execution.turns.Turn;
+import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.people.Holds;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -108,7 +108,12 @@ class HoldWhileClaimedTest {
     /** In the transaction that begins its run, so that nobody else can take it. */
     private Optional<ClaimedStep> claim() {
         Run run = fleet.start(cluster, "alone");
-        return ledger.claim(new Turn(run.id(), 0), clock.instant());
+        FiredTrigger fired = new FiredTrigger(run.id(), run.id().toString());
+        // The scheduler deletes this firing later, because its instance is unknown.
+        entities.createNativeQuery("""
+                insert into qrtz_fired_triggers values ('runs', ?1, 'test', 'DEFAULT', 'test', 0, 0, 5, 'EXECUTING')
+                """).setParameter(1, fired.id()).executeUpdate();
+        return ledger.claim(fired, clock.instant());
     }
 
     private Holds.Standing hold() {

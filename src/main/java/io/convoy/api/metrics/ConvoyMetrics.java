@@ -2,7 +2,7 @@ package io.convoy.api.metrics;
 
 import io.convoy.api.inventory.RunStates;
 import io.convoy.audit.SetAside;
-import io.convoy.execution.turns.RunFigures;
+import io.convoy.execution.scheduler.RunStatistics;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.program.decide.LimitUse;
@@ -23,14 +23,15 @@ class ConvoyMetrics implements MeterBinder {
 
     private static final List<String> RESULTS = List.of("OPEN", "DONE", "FAILED");
 
-    private final RunFigures runs;
+    private final RunStatistics runs;
     private final Subscribers subscribers;
     private final Holds holds;
     private final ProgramProgress progress;
     private final SetAside setAside;
     private final Lately<Reading> lately = new Lately<>(this::read);
 
-    ConvoyMetrics(RunFigures runs, Subscribers subscribers, Holds holds, ProgramProgress progress, SetAside setAside) {
+    ConvoyMetrics(
+            RunStatistics runs, Subscribers subscribers, Holds holds, ProgramProgress progress, SetAside setAside) {
         this.runs = runs;
         this.subscribers = subscribers;
         this.holds = holds;
@@ -40,7 +41,11 @@ class ConvoyMetrics implements MeterBinder {
 
     /** All that is asked of the database: one that is away is waited for once. */
     private record Reading(
-            RunFigures.Figures runs, List<SubscriberReport> webhooks, long holds, long limitsReached, int unreadable) {}
+            RunStatistics.Figures runs,
+            List<SubscriberReport> webhooks,
+            long holds,
+            long limitsReached,
+            int unreadable) {}
 
     private Reading read() {
         return new Reading(
@@ -67,7 +72,7 @@ class ConvoyMetrics implements MeterBinder {
         FunctionCounter.builder(
                         "convoy.looks",
                         lately,
-                        known -> known.figure(reading -> reading.runs().of("looks", "")))
+                        known -> known.figure(reading -> reading.runs().of("polls", "")))
                 .description("Looks taken at runs")
                 .register(registry);
         gauge("convoy.lateness", "For how long the run that waits longest has been due", reading -> reading.runs()

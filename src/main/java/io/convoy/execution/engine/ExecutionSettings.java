@@ -21,11 +21,11 @@ public interface ExecutionSettings {
     @WithDefault("5m")
     Duration longestRetry();
 
-    /** Looks that this instance takes at the same time. */
+    /** The number of polls that this instance executes at the same time. */
     @WithDefault("16")
     int workers();
 
-    /** An instance that has not been heard of for so long is dead to the others, which go on with its runs. */
+    /** The time without a heartbeat after which other instances take over the polls of an instance. */
     @WithDefault("2s")
     Duration lease();
 

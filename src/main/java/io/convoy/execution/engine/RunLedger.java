@@ -15,8 +15,8 @@ import io.convoy.execution.store.JsonMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
-import io.convoy.execution.turns.Turn;
-import io.convoy.execution.turns.Turns;
+import io.convoy.execution.triggers.FiredTrigger;
+import io.convoy.execution.triggers.RunTriggers;
 import io.convoy.plan.model.PlannedStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -32,7 +32,7 @@ public class RunLedger {
     private final ConfirmationStore confirmations;
     private final NoteStore notes;
     private final LookAhead lookAhead;
-    private final Turns triggers;
+    private final RunTriggers triggers;
     private final RunGuards guards;
 
     public RunLedger(
@@ -40,7 +40,7 @@ public class RunLedger {
             ConfirmationStore confirmations,
             NoteStore notes,
             FrozenPlans plans,
-            Turns triggers,
+            RunTriggers triggers,
             RunGuards guards) {
         this.store = store;
         this.confirmations = confirmations;
@@ -52,11 +52,11 @@ public class RunLedger {
 
     /** The next call to make; empty where there is none to make now, in which case the next look is already arranged. */
     @Transactional
-    public Optional<ClaimedStep> claim(Turn turn, Instant now) {
-        if (!triggers.stands(turn)) {
+    public Optional<ClaimedStep> claim(FiredTrigger trigger, Instant now) {
+        if (!triggers.lockForClaim(trigger)) {
             return Optional.empty();
         }
-        Run run = store.findRun(turn.run()).orElseThrow();
+        Run run = store.findRun(trigger.run()).orElseThrow();
         Optional<RunRequest> request = store.takeRequest(run.id());
         boolean isToGoOn = request.isPresent() || run.state().isDriven();
         Optional<Prospect> prospect =
@@ -77,9 +77,9 @@ public class RunLedger {
             hold(run, withheld.next(), now);
         } else if (claim instanceof Claim.Refuse refused) {
             guards.audit(refused.by(), "run.rollback-refused", run, refused.why());
-            triggers.next(run.id(), now);
+            triggers.schedule(run.id(), now);
         } else {
-            triggers.rest(run.id());
+            triggers.suspend(run.id());
         }
         return Optional.empty();
     }
@@ -89,7 +89,7 @@ public class RunLedger {
         if (!run.state().reason().equals(next.reason())) {
             store.write(run, next, now);
         }
-        triggers.next(run.id(), next.until());
+        triggers.schedule(run.id(), next.until());
     }
 
     private ClaimedStep begin(Run run, Prospect seen, Instant now) {
@@ -165,11 +165,11 @@ public class RunLedger {
         if (state.isFinal()) {
             triggers.remove(id);
         } else if (state instanceof RunState.Waiting waiting) {
-            triggers.next(id, waiting.until());
+            triggers.schedule(id, waiting.until());
         } else if (state.isDriven()) {
-            triggers.next(id, now);
+            triggers.schedule(id, now);
         } else {
-            triggers.rest(id);
+            triggers.suspend(id);
         }
     }
 

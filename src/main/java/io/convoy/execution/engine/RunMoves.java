@@ -8,7 +8,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunRequest;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunStore;
-import io.convoy.execution.turns.Turns;
+import io.convoy.execution.triggers.RunTriggers;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -21,11 +21,11 @@ import java.util.Map;
 public class RunMoves {
 
     private final RunStore store;
-    private final Turns triggers;
+    private final RunTriggers triggers;
     private final RunGuards guards;
     private final Clock clock;
 
-    public RunMoves(RunStore store, Turns triggers, RunGuards guards, Clock clock) {
+    public RunMoves(RunStore store, RunTriggers triggers, RunGuards guards, Clock clock) {
         this.store = store;
         this.triggers = triggers;
         this.guards = guards;
@@ -38,7 +38,7 @@ public class RunMoves {
                 "run.created",
                 run,
                 Map.of("planDigest", run.planDigest().value()));
-        triggers.next(run.id(), now);
+        triggers.schedule(run.id(), now);
     }
 
     Run move(Run run, RunState next, Actor by) {
@@ -53,13 +53,13 @@ public class RunMoves {
 
     /** Convoy goes on with it, by the word of somebody who has read where it stood. */
     Run drive(Run run, RunState next, String reason, Actor by) {
-        triggers.next(run.id(), clock.instant());
+        triggers.schedule(run.id(), clock.instant());
         guards.accept(run, by);
         return move(run, next, reason, by);
     }
 
     void ask(Run run, RunRequest request, String reason) {
-        triggers.nudge(run.id());
+        triggers.wakeUp(run.id());
         store.request(run.id(), request);
         guards.audit(
                 request.by(),
@@ -73,7 +73,7 @@ public class RunMoves {
         if (store.count("id", id.value()) == 0) {
             throw Refusal.notFound("There is no run " + id);
         }
-        triggers.nudge(id);
+        triggers.wakeUp(id);
         return store.findRun(id).orElseThrow();
     }
 
@@ -93,6 +93,6 @@ public class RunMoves {
 
     void confirmed(Run run, StepId step, String comment, Actor by) {
         guards.audit(by, "step.confirmed", run, Map.of("step", step.value(), "comment", comment));
-        triggers.nudge(run.id());
+        triggers.wakeUp(run.id());
     }
 }

@@ -10,7 +10,7 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StaleEpoch;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.UntilAPersonHelps;
-import io.convoy.execution.turns.Turn;
+import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.quarkus.arc.All;
@@ -67,9 +67,9 @@ public class Runner {
         this.clock = clock;
     }
 
-    public void advance(Turn turn) {
+    public void advance(FiredTrigger trigger) {
         try {
-            Optional<ClaimedStep> claimed = ledger.claim(turn, clock.instant());
+            Optional<ClaimedStep> claimed = ledger.claim(trigger, clock.instant());
             if (claimed.isPresent()) {
                 ClaimedStep work = claimed.get();
                 Outcome outcome = call(work);

@@ -84,7 +84,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 .getSingleResult();
     }
 
-    /** In the order in which whoever stops several of them takes their turns. */
+    /** Lists the active runs by id, which is the order in which a transaction must lock several of them. */
     public List<Run> activeRuns() {
         return read(list(ACTIVE + " order by id"));
     }

@@ -7,7 +7,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.store.WatchStore;
-import io.convoy.execution.turns.Turns;
+import io.convoy.execution.triggers.RunTriggers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
@@ -26,10 +26,10 @@ class ChangeLedger {
     private final RunStore store;
     private final WatchStore table;
     private final FrozenPlans plans;
-    private final Turns triggers;
+    private final RunTriggers triggers;
     private final WatchSettings settings;
 
-    ChangeLedger(RunStore store, WatchStore table, FrozenPlans plans, Turns triggers, WatchSettings settings) {
+    ChangeLedger(RunStore store, WatchStore table, FrozenPlans plans, RunTriggers triggers, WatchSettings settings) {
         this.store = store;
         this.table = table;
         this.plans = plans;
@@ -85,8 +85,8 @@ class ChangeLedger {
                 .filter(difference -> difference.isAmong(known.seen()))
                 .toList();
         if (!certain.isEmpty()) {
-            // Before anything is written: a claim, too, holds the turn first.
-            triggers.nudge(id);
+            // The run's row is locked before anything is written, as in a claim.
+            triggers.wakeUp(id);
         }
         boolean unsure = certain.size() < fresh.size();
         table.untold(id, watched.at(), certain);

@@ -2,7 +2,7 @@ package io.convoy.wave.admission;
 
 import io.convoy.base.ClusterName;
 import io.convoy.database.DatabaseTrouble;
-import io.convoy.execution.turns.AdmissionDue;
+import io.convoy.execution.triggers.AdmissionDue;
 import io.convoy.program.decide.Admission;
 import io.convoy.program.decide.Decision;
 import io.convoy.program.decide.Roster;

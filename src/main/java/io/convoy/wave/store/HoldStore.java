@@ -4,7 +4,7 @@ import io.convoy.audit.Sifted;
 import io.convoy.audit.Unreadable;
 import io.convoy.audit.UnreadableRows;
 import io.convoy.execution.engine.HoldFence;
-import io.convoy.execution.turns.Messages;
+import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
@@ -15,11 +15,11 @@ import java.util.List;
 @ApplicationScoped
 public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRows {
 
-    private final Messages messages;
+    private final InstanceNotifier notifier;
     private final HoldFence fence;
 
-    HoldStore(Messages messages, HoldFence fence) {
-        this.messages = messages;
+    HoldStore(InstanceNotifier notifier, HoldFence fence) {
+        this.notifier = notifier;
         this.fence = fence;
     }
 
@@ -44,7 +44,7 @@ public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, Unread
     /** Whether there was one. */
     public boolean remove(HoldScope scope) {
         fence.beforeRule();
-        messages.admissionDue();
+        notifier.notifyAdmissionDue();
         return delete("lower(scope) = ?1", scope.value()) > 0;
     }
 }

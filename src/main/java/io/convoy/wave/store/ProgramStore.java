@@ -5,7 +5,7 @@ import io.convoy.audit.Unreadable;
 import io.convoy.audit.UnreadableRows;
 import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.HoldFence;
-import io.convoy.execution.turns.Messages;
+import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.program.decide.WaveStanding;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.form.ProgramForm;
@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>, UnreadableRows {
 
-    private final Messages messages;
+    private final InstanceNotifier notifier;
     private final ProgramReading reading;
     private final HoldFence fence;
 
-    ProgramStore(Messages messages, ProgramReading reading, HoldFence fence) {
-        this.messages = messages;
+    ProgramStore(InstanceNotifier notifier, ProgramReading reading, HoldFence fence) {
+        this.notifier = notifier;
         this.reading = reading;
         this.fence = fence;
     }
@@ -96,7 +96,7 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
         if (row == null) {
             persist(written);
         }
-        messages.admissionDue();
+        notifier.notifyAdmissionDue();
     }
 
     /** What people have said of waves; nothing of the others. */
@@ -129,7 +129,7 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
 
     public void save(String wave, WaveStanding standing, String by, Instant now) {
         getEntityManager().merge(new WaveRow(wave, standing, now, by));
-        messages.admissionDue();
+        notifier.notifyAdmissionDue();
     }
 
     /** Who has started a wave that goes on. */
@@ -167,6 +167,6 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
 
     public void save(ClusterName cluster, Choice choice) {
         getEntityManager().merge(new ChoiceRow(cluster, choice));
-        messages.admissionDue();
+        notifier.notifyAdmissionDue();
     }
 }

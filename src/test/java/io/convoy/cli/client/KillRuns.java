@@ -53,14 +53,22 @@ public final class KillRuns implements AutoCloseable {
             values (?, 'cell', 'yes', 'ann', now(), 'FORWARD')
             """;
 
-    private static final String DUE = """
-            insert into run_turn (run, due_at, nudged, turn) values (?, now() + ? * interval '1 millisecond', false, 0)
-            """;
-
-    private static final String DUE_EVENLY = """
-            insert into run_turn (run, due_at, nudged, turn)
-            select run, statement_timestamp() + ? * interval '1 millisecond' * place / cardinality(runs), false, 0
-            from (select ?::uuid[]) as all_of (runs), unnest(runs) with ordinality as each_of (run, place)
+    /** Stores a job and a trigger for each run, spread evenly over a period, and notifies all instances. */
+    private static final String SCHEDULE = """
+            with due as (
+                select run::text,
+                       (extract(epoch from statement_timestamp()) * 1000 + ? * place / cardinality(runs))::bigint as at
+                from (select ?::uuid[]) as all_of (runs), unnest(runs) with ordinality as each_of (run, place)),
+            jobs as (
+                insert into qrtz_job_details
+                select 'runs', run, 'DEFAULT', null, 'io.convoy.execution.scheduler.PollRunJob', false, true, false, false
+                from due),
+            triggers as (
+                insert into qrtz_triggers
+                select 'runs', run, 'DEFAULT', run, 'DEFAULT', null, at, -1, 5, 'WAITING', 'SIMPLE', at, 0, null, -1
+                from due),
+            repeats as (insert into qrtz_simple_triggers select 'runs', run, 'DEFAULT', -1, 1000, 0 from due)
+            select pg_notify('convoy', 'RUN_DUE')
             """;
 
     private final Connection database;
@@ -81,6 +89,7 @@ public final class KillRuns implements AutoCloseable {
     public void start(ConvoyClient convoy, List<KillCell> cells) throws SQLException {
         importClusters(convoy, cells.stream().map(KillCell::cluster).toList());
         for (KillCell cell : cells) {
+            database.setAutoCommit(false);
             Step step = cell.kind().step(cell.node());
             List<PlannedStep> steps = List.of(
                     step(KillCell.STEP, step, cell.kind().isUndone()), step(KillCell.LAST, KillKind.webhook(), false));
@@ -91,7 +100,7 @@ public final class KillRuns implements AutoCloseable {
             if (cell.kind().asks()) {
                 update(ANSWER, cell.run().value());
             }
-            update(DUE, cell.run().value(), 0);
+            scheduleAndCommit(List.of(cell.run()), Duration.ZERO);
         }
     }
 
@@ -110,11 +119,23 @@ public final class KillRuns implements AutoCloseable {
         for (RunId run : started) {
             insert(run, talker(run), plan, false);
         }
-        Object[] all = started.stream().map(RunId::value).toArray();
-        update(DUE_EVENLY, period.toMillis(), database.createArrayOf("uuid", all));
+        scheduleAndCommit(started, period);
+        return started;
+    }
+
+    /** An instance of an older release ignores these triggers, and finds the runs by itself within ten seconds. */
+    private void scheduleAndCommit(List<RunId> runs, Duration period) throws SQLException {
+        Object[] ids = runs.stream().map(RunId::value).toArray();
+        update(SCHEDULE, period.toMillis(), database.createArrayOf("uuid", ids));
         database.commit();
         database.setAutoCommit(true);
-        return started;
+    }
+
+    /** Deletes the jobs and triggers of all runs, which an older release would not have stored. */
+    public void deleteTriggers() throws SQLException {
+        for (String table : List.of("qrtz_simple_triggers", "qrtz_triggers", "qrtz_job_details")) {
+            update("delete from " + table + " where sched_name = 'runs'");
+        }
     }
 
     private static String talker(RunId run) {
@@ -156,8 +177,8 @@ public final class KillRuns implements AutoCloseable {
     /** The cells' runs that this instance holds. */
     public List<KillCell> heldBy(TestInstance instance, List<KillCell> cells) throws SQLException {
         List<String> held = texts("""
-                select run_turn.run::text from run_turn join instance on instance.id = run_turn.holder
-                where instance.name like ?
+                select trigger_name from qrtz_fired_triggers
+                where sched_name = 'runs' and state = 'EXECUTING' and instance_name like ?
                 """, instance.name() + "%");
         return cells.stream()
                 .filter(cell -> held.contains(cell.run().toString()))
@@ -206,7 +227,7 @@ public final class KillRuns implements AutoCloseable {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
             }
-            statement.executeUpdate();
+            statement.execute();
         }
     }
 

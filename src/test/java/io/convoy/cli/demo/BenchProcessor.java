@@ -20,9 +20,25 @@ final class BenchProcessor {
                 .sum();
     }
 
+    /** Returns the CPU time of a JVM's JIT compiler threads. */
+    static double compilerSeconds(ProcessHandle process) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+            return threads.mapToDouble(thread -> readSeconds(thread, "CompilerThre"))
+                    .sum();
+        }
+    }
+
     private static double ownSeconds(ProcessHandle process) {
+        return readSeconds(Path.of("/proc", Long.toString(process.pid())), "");
+    }
+
+    /** Returns zero if the process or thread has ended, or if its name does not contain {@code name}. */
+    private static double readSeconds(Path task, String name) {
         try {
-            String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
+            String stat = Files.readString(task.resolve("stat"));
+            if (!stat.contains(name)) {
+                return 0;
+            }
             List<String> fields =
                     List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
             // user and system time, and those of children that were waited for

@@ -1,11 +1,10 @@
 package io.convoy.cli.demo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Date;
 import java.util.Properties;
 import javax.sql.DataSource;
@@ -14,99 +13,91 @@ import org.quartz.Job;
 import org.quartz.JobBuilder;
 import org.quartz.JobExecutionContext;
 import org.quartz.JobExecutionException;
-import org.quartz.JobKey;
 import org.quartz.Scheduler;
+import org.quartz.SchedulerException;
+import org.quartz.Trigger;
 import org.quartz.TriggerBuilder;
 import org.quartz.impl.StdSchedulerFactory;
 import org.quartz.utils.ConnectionProvider;
 import org.quartz.utils.DBConnectionManager;
 
-/** Plain Quartz, clustered, one durable job and one trigger per run: {@code url runs periodMillis tuned|defaults}. */
+/** The baseline of {@link SchedulerBench}: clustered Quartz with one job and one trigger per run. Arguments: URL, runs, period in ms. */
 @SuppressWarnings({"NullAway.Init", "JavaUtilDate"})
 public final class BenchQuartz {
 
     private static DataSource database;
-    private static Duration period;
+    private static long periodMillis;
 
     private BenchQuartz() {}
 
     public static void main(String[] arguments) throws Exception {
-        database = BenchDatabase.pool(arguments[0]);
+        database = AgroalDataSource.from(
+                new AgroalDataSourceConfigurationSupplier().connectionPoolConfiguration(pool -> pool.maxSize(30)
+                        .connectionFactoryConfiguration(factory -> factory.jdbcUrl(arguments[0]))));
         int runs = Integer.parseInt(arguments[1]);
-        period = Duration.ofMillis(Long.parseLong(arguments[2]));
+        periodMillis = Long.parseLong(arguments[2]);
         DBConnectionManager.getInstance().addConnectionProvider("bench", new Pool());
-        Scheduler quartz = new StdSchedulerFactory(settings(arguments[3].equals("tuned"))).getScheduler();
+        Scheduler quartz = new StdSchedulerFactory(createSettings()).getScheduler();
+        long start = System.currentTimeMillis() + 2_000;
         for (int i = 0; i < runs; i++) {
-            JobKey key = JobKey.jobKey("run-" + i);
-            if (!quartz.checkExists(key)) {
-                quartz.scheduleJob(
-                        JobBuilder.newJob(Look.class)
-                                .withIdentity(key)
-                                .storeDurably()
-                                .requestRecovery()
-                                .build(),
-                        TriggerBuilder.newTrigger()
-                                .withIdentity("run-" + i)
-                                .startAt(new Date(System.currentTimeMillis() + period.toMillis() * i / runs))
-                                .build());
-            }
+            String name = "run-" + i;
+            quartz.scheduleJob(
+                    JobBuilder.newJob(PollJob.class)
+                            .withIdentity(name)
+                            .storeDurably()
+                            .requestRecovery()
+                            .build(),
+                    createTrigger(name, start + periodMillis * i / runs));
         }
         quartz.start();
-        System.out.println("ready");
     }
 
-    private static Properties settings(boolean tuned) {
+    private static Properties createSettings() {
         Properties settings = new Properties();
         settings.put("org.quartz.scheduler.instanceName", "bench");
         settings.put("org.quartz.scheduler.instanceId", "AUTO");
+        settings.put("org.quartz.scheduler.idleWaitTime", "1000");
         settings.put("org.quartz.threadPool.class", "org.quartz.simpl.SimpleThreadPool");
         settings.put("org.quartz.threadPool.threadCount", "16");
         settings.put("org.quartz.jobStore.class", "org.quartz.impl.jdbcjobstore.JobStoreTX");
         settings.put("org.quartz.jobStore.driverDelegateClass", "org.quartz.impl.jdbcjobstore.PostgreSQLDelegate");
         settings.put("org.quartz.jobStore.dataSource", "bench");
         settings.put("org.quartz.jobStore.isClustered", "true");
-        if (tuned) {
-            settings.put("org.quartz.scheduler.idleWaitTime", "1000");
-            settings.put("org.quartz.jobStore.clusterCheckinInterval", "1000");
-        }
+        settings.put("org.quartz.jobStore.clusterCheckinInterval", "1000");
         return settings;
     }
 
-    static void createTables(DataSource database) throws IOException, SQLException {
-        try (InputStream script = BenchQuartz.class
-                .getClassLoader()
-                .getResourceAsStream("org/quartz/impl/jdbcjobstore/tables_postgres.sql")) {
-            String text = new String(script.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^--.*$", "");
-            for (String command : text.split(";", -1)) {
-                if (!command.isBlank() && !command.contains("COMMIT")) {
-                    BenchDatabase.execute(database, command);
-                }
-            }
-        }
+    private static Trigger createTrigger(String name, long atMillis) {
+        return TriggerBuilder.newTrigger()
+                .withIdentity(name)
+                .forJob(name)
+                .startAt(new Date(atMillis))
+                .build();
     }
 
-    /** One look: a small transaction, and the next look a period later. */
+    /** Records its lateness and schedules itself one period later. */
     @DisallowConcurrentExecution
-    public static final class Look implements Job {
-
+    public static final class PollJob implements Job {
         @Override
         public void execute(JobExecutionContext context) throws JobExecutionException {
-            long late =
-                    System.currentTimeMillis() - context.getScheduledFireTime().getTime();
-            String run = context.getJobDetail().getKey().getName();
             try {
-                BenchDatabase.look(database, "quartz", run, late);
-                BenchLong.hangIfLong(period);
+                recordLateness(System.currentTimeMillis()
+                        - context.getScheduledFireTime().getTime());
+                String name = context.getJobDetail().getKey().getName();
                 context.getScheduler()
                         .rescheduleJob(
                                 context.getTrigger().getKey(),
-                                TriggerBuilder.newTrigger()
-                                        .withIdentity(context.getTrigger().getKey())
-                                        .forJob(context.getJobDetail().getKey())
-                                        .startAt(new Date(System.currentTimeMillis() + period.toMillis()))
-                                        .build());
-            } catch (Exception e) {
+                                createTrigger(name, System.currentTimeMillis() + periodMillis));
+            } catch (SQLException | SchedulerException e) {
                 throw new JobExecutionException(e);
+            }
+        }
+
+        private static void recordLateness(long millis) throws SQLException {
+            try (Connection connection = database.getConnection();
+                    PreparedStatement statement = connection.prepareStatement("insert into bench_poll values (?)")) {
+                statement.setLong(1, millis);
+                statement.executeUpdate();
             }
         }
     }

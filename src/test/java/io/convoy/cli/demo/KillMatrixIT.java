@@ -99,6 +99,12 @@ class KillMatrixIT {
         cells.sort(order);
         hang(cells.subList(0, cells.size() - 1));
         hang(cells.subList(cells.size() - 1, cells.size()));
+        // The instance that survives the first kill needs a free worker.
+        if (runs.heldBy(one, cells).size() < runs.heldBy(other, cells).size()) {
+            TestInstance busier = other;
+            other = one;
+            one = busier;
+        }
         List<KillCell> ofOne = runs.heldBy(one, cells);
         List<KillCell> ofOther = runs.heldBy(other, cells);
         assertThat(ofOne.size() + ofOther.size()).isEqualTo(cells.size());

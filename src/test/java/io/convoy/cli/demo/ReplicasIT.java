@@ -6,8 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.base.RunId;
 import io.convoy.cli.client.ApiRefusal;
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.client.KillCell;
+import io.convoy.cli.client.KillKind;
+import io.convoy.cli.client.KillPoint;
 import io.convoy.cli.client.KillRuns;
 import io.convoy.cli.client.KillWorld;
+import io.convoy.cli.client.Talkers;
 import io.convoy.cli.server.TestPostgres;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Two replicas carry 200 runs and answer a customer's job, while one is replaced as in a rolling update and the other one is lost. Both begin
@@ -30,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 class ReplicasIT {
 
     private static final Path PLACE = Path.of("target", "replicas").toAbsolutePath();
-    private static final int RUNS = 200;
+    private static final int RUNS = Integer.getInteger("convoy.replicas.runs", 200);
     private static final int STEPS = 40;
     private static final Duration LONGEST = Duration.ofMinutes(15);
 
@@ -66,13 +71,55 @@ class ReplicasIT {
         }
     }
 
-    private static TestInstance replica(String name, TestPostgres postgres, KillWorld world) {
+    /** The older build must be 43d9e977 or later: 893e926 cannot record attempts once the database has been migrated. */
+    @Test
+    @EnabledIfSystemProperty(named = "convoy.older.jar", matches = ".+")
+    void aNewInstanceWaitsForAnOlderOneAndThenContinuesItsRuns() throws Exception {
+        new DemoPlace(PLACE).forgetServer();
+        try (TestPostgres postgres = new TestPostgres(new DemoPlace(PLACE));
+                KillWorld world = new KillWorld(Files.createTempDirectory(PLACE, "world"));
+                TestInstance older = replica("older", postgres, world);
+                KillRuns runs = new KillRuns(postgres)) {
+            KillCell cell = new KillCell(RunId.random(), KillKind.WEBHOOK, KillPoint.AFTER_EFFECT);
+            String webhook = cell.webhookId(KillCell.STEP);
+            world.hold(cell);
+            runs.start(older.client(), List.of(cell));
+            runs.deleteTriggers();
+            await().atMost(LONGEST).until(() -> world.hasHappened(cell));
+
+            Path directory = Files.createTempDirectory(PLACE, "newer");
+            try (TestInstance newer = new TestInstance(directory, environment(postgres, world))) {
+                await().atMost(LONGEST).until(() -> newer.log().contains("older release drives the runs"));
+                // These runs have triggers, and the older instance needs some seconds to find them.
+                Talkers talkers = Talkers.start(3, newer.client(), runs, world);
+                await().atMost(LONGEST).until(() -> talkers.haveEnded(runs));
+                talkers.eachStepHappenedOnce(runs);
+                assertThat(newer.log()).doesNotContain(" done: ");
+                assertThat(world.deliveries()).containsEntry(webhook, 1);
+
+                older.kill();
+                await().atMost(LONGEST).until(() -> world.deliveries().getOrDefault(webhook, 0) == 2);
+                world.letGo(cell);
+                await().atMost(LONGEST)
+                        .until(() -> runs.states(List.of(cell.run())).contains("SUCCEEDED"));
+                assertThat(runs.attempts(cell.run())).containsExactly("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
+                assertThat(newer.log()).doesNotContain("phantom");
+            }
+        }
+    }
+
+    private static Map<String, String> environment(TestPostgres postgres, KillWorld world) {
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.putAll(world.environment());
+        environment.put("CONVOY_HOOKS_WEBHOOK_TIMEOUT", "5m");
+        return environment;
+    }
+
+    private static TestInstance replica(String name, TestPostgres postgres, KillWorld world) {
         return new TestInstance(
                 Path.of(System.getProperty("convoy.older.jar", DemoServer.jar().toString())),
                 PLACE.resolve(name),
-                environment);
+                environment(postgres, world));
     }
 
     /** Asks each replica, and the other one where that fails, as a job behind a Service does that tries twice. */

@@ -2,27 +2,20 @@ package io.convoy.cli.demo;
 
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.convoy.base.RunId;
-import io.convoy.cli.client.KillCell;
-import io.convoy.cli.client.KillKind;
-import io.convoy.cli.client.KillPoint;
 import io.convoy.cli.client.KillRuns;
-import io.convoy.cli.client.KillWorld;
 import io.convoy.cli.server.TestPostgres;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -31,237 +24,201 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
- * How late looks are, what they cost, and how soon a killed instance's run goes on elsewhere: Convoy, plain Quartz and
- * db-scheduler side by side on one PostgreSQL that writes each commit to the disk. Not a test: run by the command in
- * {@code docs/benchmarks.md}. A Convoy's look is all of it: intent, a webhook that answers "not yet", outcome; the others' is one
- * row in one transaction.
+ * Measures the lateness and the CPU time of polls, on a PostgreSQL that syncs each commit. It is run by the commands in {@code
+ * docs/benchmarks.md} and prints lines that start with {@code BENCH}.
+ *
+ * <p>A poll of Convoy is complete: the claim, a webhook that answers "not yet", and the outcome. A poll of plain Quartz writes one row.
  */
+@Timeout(600)
 class SchedulerBench {
 
-    private static final Path PLACE = Path.of("target", "bench").toAbsolutePath();
-    private static final Duration PERIOD = Duration.ofMillis(Long.getLong("bench.period", 10_000));
-    private static final Duration WARM_UP = Duration.ofSeconds(Long.getLong("bench.warmup", 20));
-    private static final Duration MEASURED = Duration.ofSeconds(Long.getLong("bench.seconds", 40));
-    private static final int POLLERS = Integer.getInteger("bench.pollers", 1000);
-    private static final int RUNS = Integer.getInteger("bench.runs", 1000);
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Path DIRECTORY = Path.of("target", "bench").toAbsolutePath();
+    private static final Duration PERIOD = Duration.ofSeconds(Long.getLong("bench.period", 10));
+    private static final Duration WARM_UP = Duration.ofSeconds(Long.getLong("bench.warmup", 30));
+    private static final Duration MEASUREMENT = Duration.ofSeconds(Long.getLong("bench.seconds", 20));
+    private static final int RUNS = Integer.getInteger("bench.runs", 300);
+    private static final int WARM_UP_RUNS = Integer.getInteger("bench.warmup-runs", 400);
+    private static final int STATUS_CLIENTS = Integer.getInteger("bench.pollers", 0);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final String CONVOYS_LATENESS = """
-            create function late() returns trigger as $$
+    /** A poll is late by the time from the end of the run's wait until its claim is written. */
+    private static final String RECORD_LATENESS = """
+            create function record_lateness() returns trigger as $$
             begin
-                insert into bench_look (contestant, run, late_millis, process)
-                select 'convoy', new.run::text, extract(epoch from clock_timestamp() - due_at) * 1000, holder::text
-                from run_turn where run = new.run;
+                insert into bench_poll values (extract(epoch from clock_timestamp() - old.wait_until) * 1000);
                 return null;
             end $$ language plpgsql;
-            create trigger late_first after insert on step_attempt for each row execute function late();
-            create trigger late_again after update on step_attempt
-                for each row when (old.epoch <> new.epoch) execute function late();
+            create trigger record_lateness after update on run for each row
+                when (old.state = 'WAITING' and new.state = 'RUNNING') execute function record_lateness();
             """;
 
     private TestPostgres postgres;
     private HttpServer receiver;
 
+    /** Zero lets the runs finish. */
+    private volatile long retryAfterSeconds;
+
     @BeforeEach
-    void startPostgres() throws Exception {
-        new DemoPlace(PLACE).forgetServer();
-        postgres = new TestPostgres(new DemoPlace(PLACE));
+    void startPostgresAndReceiver() throws Exception {
+        new DemoPlace(DIRECTORY).forgetServer();
+        postgres = new TestPostgres(new DemoPlace(DIRECTORY));
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 200);
-        receiver.setExecutor(Executors.newFixedThreadPool(4));
-        receiver.createContext("/", exchange -> {
-            try (exchange) {
-                exchange.getRequestBody().readAllBytes();
-                exchange.getResponseHeaders().set("Retry-After", Long.toString(PERIOD.toSeconds()));
-                exchange.sendResponseHeaders(202, -1);
-            }
-        });
+        receiver.createContext("/", this::answer);
         receiver.start();
     }
 
     @AfterEach
-    void stopPostgres() throws IOException {
+    void stopPostgresAndReceiver() throws IOException {
         receiver.stop(0);
         postgres.close();
     }
 
     @Test
-    void latenessOfConvoy() throws Exception {
-        // As ./convoy up has it.
+    void lateness() throws Exception {
+        try (TestInstance convoy = startConvoy();
+                KillRuns runs = new KillRuns(postgres)) {
+            saturate(convoy, runs);
+            finishRuns();
+            addRuns(convoy, runs, RUNS);
+            measure("Convoy, " + RUNS + " runs", convoy.process(), MEASUREMENT);
+            if (STATUS_CLIENTS > 0) {
+                measureWithStatusClients(convoy);
+            }
+        }
+        execute("truncate bench_poll");
+        Process quartz = startPlainQuartz();
+        try {
+            await().atMost(TIMEOUT).until(() -> countPolls() >= RUNS);
+            measure("plain Quartz, " + RUNS + " runs", quartz.toHandle(), MEASUREMENT);
+        } finally {
+            quartz.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Measures the throughput of an overloaded instance, and then the lateness at 40, 60 and 80 % of that throughput. */
+    @Test
+    void limit() throws Exception {
+        // Each run is polled once in a stage.
+        Duration stage = PERIOD;
+        try (TestInstance convoy = startConvoy();
+                KillRuns runs = new KillRuns(postgres)) {
+            saturate(convoy, runs);
+            double capacity = measure("Convoy, overloaded", convoy.process(), stage) * PERIOD.toSeconds();
+            report("limit: %.0f runs polled every %d s", capacity, PERIOD.toSeconds());
+            finishRuns();
+            int active = 0;
+            for (int percent = 40; percent <= 80; percent += 20) {
+                int wanted = (int) (capacity * percent / 100);
+                addRuns(convoy, runs, wanted - active);
+                active = wanted;
+                measure("Convoy, " + active + " runs", convoy.process(), stage);
+            }
+        }
+    }
+
+    private TestInstance startConvoy() throws SQLException {
+        // The optimising compiler is on, as with ./convoy up.
         System.setProperty("convoy.demo.compiler", "4");
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.put("KILL_HOOK", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
         environment.put("CONVOY_NODE_STATUS_EVERY", "off");
-        try (TestInstance convoy = new TestInstance(PLACE.resolve("convoy"), environment);
-                KillRuns runs = new KillRuns(postgres)) {
-            // Convoy makes its schema in an empty database, so this comes after.
-            execute(BenchDatabase.TABLE);
-            execute(CONVOYS_LATENESS);
-            runs.startTalkers(convoy.client(), RUNS, 1, PERIOD);
-            measure("convoy", convoy.process());
-            measureWhilePolled(convoy);
+        TestInstance convoy = new TestInstance(DIRECTORY.resolve("convoy"), environment);
+        // Convoy creates its schema only in an empty database.
+        execute("create table bench_poll (late_millis double precision not null)");
+        execute(RECORD_LATENESS);
+        return convoy;
+    }
+
+    /** Has runs polled as often as possible, so that the JIT compiler does in seconds what takes a server many minutes. */
+    private void saturate(TestInstance convoy, KillRuns runs) throws Exception {
+        retryAfterSeconds = 1;
+        runs.startTalkers(convoy.client(), WARM_UP_RUNS, 1, Duration.ofSeconds(1));
+        Thread.sleep(WARM_UP.toMillis());
+    }
+
+    private void finishRuns() {
+        retryAfterSeconds = 0;
+        await().atMost(TIMEOUT).until(() -> queryNumber("select count(*) from run where state <> 'SUCCEEDED'") == 0);
+    }
+
+    /** Returns after one period, in which each new run has its first poll. */
+    private void addRuns(TestInstance convoy, KillRuns runs, int count) throws Exception {
+        retryAfterSeconds = PERIOD.toSeconds();
+        runs.startTalkers(convoy.client(), count, 1, PERIOD);
+        Thread.sleep(PERIOD.toMillis());
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            long seconds = retryAfterSeconds;
+            exchange.getResponseHeaders().set("Retry-After", Long.toString(seconds));
+            exchange.sendResponseHeaders(seconds == 0 ? 200 : 202, -1);
         }
     }
 
-    /** The same runs, while each of many jobs asks once a second for the status of a cluster that it knows already. */
-    private void measureWhilePolled(TestInstance convoy) throws Exception {
+    /** Measures again while each of many clients asks once a second for a cluster status that has not changed. */
+    private void measureWithStatusClients(TestInstance convoy) throws Exception {
         BenchPollers.prepare(convoy.client());
         long version = convoy.client().get(BenchPollers.STATUS).path("version").asLong();
-        byte[] poll = BenchPollers.get(BenchPollers.STATUS, "If-None-Match: W/\"" + version + "\"");
+        byte[] request = BenchPollers.get(BenchPollers.STATUS, "If-None-Match: W/\"" + version + "\"");
         ExecutorService thread = Executors.newSingleThreadExecutor();
-        try (BenchPollers jobs = new BenchPollers(convoy.port(), POLLERS)) {
-            long began = System.nanoTime();
-            Future<Long> polls = thread.submit(() -> jobs.pollEverySecond(poll));
-            measure("convoy with " + POLLERS + " pollers", convoy.process());
+        try (BenchPollers clients = new BenchPollers(convoy.port(), STATUS_CLIENTS)) {
+            long start = System.nanoTime();
+            Future<Long> requests = thread.submit(() -> clients.pollEverySecond(request));
+            measure("Convoy with " + STATUS_CLIENTS + " status clients", convoy.process(), MEASUREMENT);
             thread.shutdownNow();
-            report("%.0f polls/s", polls.get() * 1e9 / (System.nanoTime() - began));
+            report("%.0f status requests/s", requests.get() * 1e9 / (System.nanoTime() - start));
         }
     }
 
-    @Test
-    void latenessOfQuartz() throws Exception {
-        execute(BenchDatabase.TABLE);
-        BenchQuartz.createTables(BenchDatabase.pool(url()));
-        measureAlone("quartz", BenchQuartz.class);
-    }
-
-    @Test
-    void latenessOfDbScheduler() throws Exception {
-        execute(BenchDatabase.TABLE);
-        execute(BenchDbScheduler.TABLE);
-        measureAlone("db-scheduler", BenchDbScheduler.class);
-    }
-
-    @Test
-    void takeoverOfConvoy() throws Exception {
-        List<Long> millis = new ArrayList<>();
-        try (KillWorld world = new KillWorld(Files.createTempDirectory(PLACE, "world"))) {
-            Map<String, String> environment = new HashMap<>(postgres.environment());
-            environment.putAll(world.environment());
-            environment.put("CONVOY_HOOKS_WEBHOOK_TIMEOUT", "60s");
-            try (TestInstance one = new TestInstance(PLACE.resolve("one"), environment);
-                    TestInstance other = new TestInstance(PLACE.resolve("other"), environment);
-                    KillRuns runs = new KillRuns(postgres)) {
-                for (int i = 0; i < 5; i++) {
-                    KillCell cell = new KillCell(RunId.random(), KillKind.WEBHOOK, KillPoint.AFTER_EFFECT);
-                    world.hold(cell);
-                    runs.start(one.client(), List.of(cell));
-                    await().atMost(PATIENCE).until(() -> world.hasHappened(cell));
-                    TestInstance holder = runs.heldBy(one, List.of(cell)).isEmpty() ? other : one;
-                    long killed = System.nanoTime();
-                    holder.kill();
-                    await().atMost(PATIENCE)
-                            .pollDelay(Duration.ZERO)
-                            .pollInterval(Duration.ofMillis(5))
-                            .until(() -> world.deliveries().getOrDefault(cell.webhookId(KillCell.STEP), 0) > 1);
-                    millis.add((System.nanoTime() - killed) / 1_000_000);
-                    world.letGo(cell);
-                    holder.startAgain();
-                }
-            }
-        }
-        report("takeover convoy ms %s", millis);
-    }
-
-    @Test
-    void takeoverOfQuartz() throws Exception {
-        execute(BenchDatabase.TABLE);
-        BenchQuartz.createTables(BenchDatabase.pool(url()));
-        report("takeover quartz defaults ms %s", takeovers("quartz", BenchQuartz.class, "defaults"));
-        report("takeover quartz tuned ms %s", takeovers("quartz", BenchQuartz.class, "tuned"));
-    }
-
-    @Test
-    void takeoverOfDbScheduler() throws Exception {
-        execute(BenchDatabase.TABLE);
-        execute(BenchDbScheduler.TABLE);
-        // By default an execution is dead after six missed heartbeats of five minutes.
-        report("takeover db-scheduler tuned ms %s", takeovers("db-scheduler", BenchDbScheduler.class, "tuned"));
-    }
-
-    private List<Long> takeovers(String contestant, Class<?> main, String how) throws Exception {
-        List<Long> millis = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            execute("truncate bench_look");
-            execute(
-                    contestant.equals("quartz")
-                            ? "truncate qrtz_fired_triggers, qrtz_simple_triggers, qrtz_scheduler_state, qrtz_triggers,"
-                                    + " qrtz_job_details cascade"
-                            : "truncate scheduled_tasks");
-            Process one = start(main, 1, -1, how);
-            await().atMost(PATIENCE).until(() -> looks() == 1);
-            Process other = start(main, 1, -1, how);
-            // Until the second one takes part in the cluster.
-            Thread.sleep(5_000);
-            long killed = System.nanoTime();
-            one.destroyForcibly();
-            await().atMost(PATIENCE)
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(5))
-                    .until(() -> looks() > 1);
-            millis.add((System.nanoTime() - killed) / 1_000_000);
-            other.destroyForcibly().waitFor();
-        }
-        return millis;
-    }
-
-    private void measureAlone(String contestant, Class<?> main) throws Exception {
-        Process process = start(main, RUNS, PERIOD.toMillis(), "tuned");
-        try {
-            await().atMost(Duration.ofMinutes(5)).until(() -> looks() > RUNS / 2);
-            measure(contestant, process.toHandle());
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
-    }
-
-    private void measure(String contestant, ProcessHandle process) throws Exception {
-        Thread.sleep(WARM_UP.toMillis());
-        execute("truncate bench_look");
-        ProcessHandle database = postgres.process();
-        double before = BenchProcessor.seconds(process);
-        double databaseBefore = BenchProcessor.seconds(database);
-        Thread.sleep(MEASURED.toMillis());
-        double own = BenchProcessor.seconds(process) - before;
-        double databases = BenchProcessor.seconds(database) - databaseBefore;
-        double seconds = MEASURED.toSeconds();
+    /** Returns the polls per second. CPU time is that of the whole process, including its background work. */
+    private double measure(String label, ProcessHandle process, Duration duration) throws Exception {
+        execute("truncate bench_poll");
+        double processBefore = BenchProcessor.seconds(process);
+        double compilerBefore = BenchProcessor.compilerSeconds(process);
+        double databaseBefore = BenchProcessor.seconds(postgres.process());
+        Thread.sleep(duration.toMillis());
+        double polls = countPolls();
+        double processSeconds = BenchProcessor.seconds(process) - processBefore;
+        double compilerSeconds = BenchProcessor.compilerSeconds(process) - compilerBefore;
+        double databaseSeconds = BenchProcessor.seconds(postgres.process()) - databaseBefore;
+        double rate = polls * 1000 / duration.toMillis();
         report(
-                "%s runs %d: %.1f looks/s, late p50 %.0f ms, p99 %.0f ms, max %.0f ms; processor own %.0f %%, database %.0f %%"
-                        + " of one core",
-                contestant,
-                RUNS,
-                looks() / seconds,
-                number("select percentile_cont(0.5) within group (order by late_millis) from bench_look"),
-                number("select percentile_cont(0.99) within group (order by late_millis) from bench_look"),
-                number("select max(late_millis) from bench_look"),
-                100 * own / seconds,
-                100 * databases / seconds);
+                "%s: %.1f polls/s; lateness p50 %.0f ms, p99 %.0f ms, max %.0f ms; CPU per poll: JVM %.1f ms (of which JIT"
+                        + " compiler %.1f ms), PostgreSQL %.1f ms",
+                label,
+                rate,
+                queryNumber("select percentile_cont(0.5) within group (order by late_millis) from bench_poll"),
+                queryNumber("select percentile_cont(0.99) within group (order by late_millis) from bench_poll"),
+                queryNumber("select max(late_millis) from bench_poll"),
+                1000 * processSeconds / polls,
+                1000 * compilerSeconds / polls,
+                1000 * databaseSeconds / polls);
+        return rate;
     }
 
-    private Process start(Class<?> main, int runs, long period, String how) throws IOException {
+    private Process startPlainQuartz() throws IOException {
         return new ProcessBuilder(
                         "java",
                         "-XX:+UseSerialGC",
                         "-Xmx384m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        main.getName(),
-                        url(),
-                        Integer.toString(runs),
-                        Long.toString(period),
-                        how)
+                        BenchQuartz.class.getName(),
+                        postgres.urlWithLogin(),
+                        Integer.toString(RUNS),
+                        Long.toString(PERIOD.toMillis()))
                 .redirectErrorStream(true)
-                .redirectOutput(PLACE.resolve(main.getSimpleName() + ".log").toFile())
+                .redirectOutput(DIRECTORY.resolve("quartz.log").toFile())
                 .start();
     }
 
-    private String url() {
-        return postgres.urlWithLogin();
-    }
-
-    private long looks() throws SQLException {
-        return (long) number("select count(*) from bench_look");
+    private double countPolls() throws SQLException {
+        return queryNumber("select count(*) from bench_poll");
     }
 
     private void execute(String sql) throws SQLException {
@@ -271,7 +228,7 @@ class SchedulerBench {
         }
     }
 
-    private double number(String sql) throws SQLException {
+    private double queryNumber(String sql) throws SQLException {
         try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {

@@ -34,7 +34,7 @@ public final class TestInstance implements AutoCloseable {
         return port;
     }
 
-    /** The beginning of its name in the table of instances: pid@host. */
+    /** Returns the beginning of its Quartz instance id, which starts with pid@host. */
     public String name() {
         return server.pid() + "@";
     }

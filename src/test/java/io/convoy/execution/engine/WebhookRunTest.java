@@ -28,8 +28,8 @@ import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
-import io.convoy.execution.turns.NotedTriggers;
-import io.convoy.execution.turns.Turn;
+import io.convoy.execution.triggers.FiredTrigger;
+import io.convoy.execution.triggers.RecordingRunTriggers;
 import io.convoy.hooks.delivery.Automation;
 import io.convoy.hooks.delivery.Automation.Answer;
 import io.convoy.hooks.subscriptions.FakeSubscriptions;
@@ -101,7 +101,7 @@ class WebhookRunTest {
     @TempDir
     Path secrets;
 
-    private final NotedTriggers triggers = new NotedTriggers();
+    private final RecordingRunTriggers triggers = new RecordingRunTriggers();
     private final Deque<Answer> answers = new ArrayDeque<>();
     private final Automation automation = new Automation(message -> next());
     private boolean diesBeforeSettling;
@@ -150,16 +150,16 @@ class WebhookRunTest {
                 200, "{\"answer\": \"not-yet\", \"retryAfter\": \"PT5M\", \"reason\": \"team-b is moving\"}"));
         answers.add(new Answer(503, "", List.of("Retry-After", "60")));
 
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
         assertThat(state().reason()).endsWith("says not yet (202)");
         Instant before = clock.instant();
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
         assertThat(state().reason()).endsWith("says not yet (200)");
         assertThat(triggers.next.orElseThrow())
                 .isBetween(before.plus(Duration.ofMinutes(5)), clock.instant().plus(Duration.ofMinutes(5)));
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
         assertThat(state()).isInstanceOf(RunState.Waiting.class);
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.Succeeded.class);
         assertThat(ids()).hasSize(4).containsOnly(run + "/cutover/forward");
@@ -176,11 +176,11 @@ class WebhookRunTest {
     void aHookThatFailsIsAskedAgainByTheStepsOwnRetries() {
         answers.add(Answer.of(500, "stack trace"));
 
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
         assertThat(state().reason())
                 .contains("it answered 500; next try in 5 s")
                 .doesNotContain("stack trace");
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.Succeeded.class);
         assertThat(ids()).hasSize(2).containsOnly(run + "/cutover/forward");
@@ -191,7 +191,7 @@ class WebhookRunTest {
     void aRefusalNeedsAPersonAndOnlyAdministratorsReadWhatTheHookSaid() throws Exception {
         answers.add(Answer.of(403, "{\"reason\": \"team-b is on leave\"}"));
 
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.NeedsAttention.class);
         assertThat(state().reason())
@@ -216,10 +216,10 @@ class WebhookRunTest {
     @Test
     void aHookWhoseAskerDiedIsAskedAgainUnderTheSameId() {
         diesBeforeSettling = true;
-        assertThatThrownBy(() -> runner.advance(new Turn(run, 1))).isInstanceOf(ProcessDied.class);
+        assertThatThrownBy(() -> runner.advance(new FiredTrigger(run, "test"))).isInstanceOf(ProcessDied.class);
         assertThat(state()).as("nobody knows of the answer").isEqualTo(new RunState.Running(0));
 
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.Succeeded.class);
         assertThat(ids()).hasSize(2).containsOnly(run + "/cutover/forward");
@@ -230,11 +230,11 @@ class WebhookRunTest {
     @Test
     void theWayBackAsksAnotherQuestion() {
         answers.add(Answer.of(202));
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
 
         QuarkusTransaction.requiringNew().run(() -> runs.rollBack(run, ANN));
-        runner.advance(new Turn(run, 1));
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
+        runner.advance(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.RolledBack.class);
         assertThat(ids()).containsExactly(run + "/cutover/forward", run + "/cutover/back");
@@ -250,9 +250,9 @@ class WebhookRunTest {
                 .body("items.find { it.receiver == '" + told + "' }.position", notNullValue()));
         answers.add(Answer.of(403));
 
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
         QuarkusTransaction.requiringNew().run(() -> runs.retry(run, ANN));
-        runner.advance(new Turn(run, 1));
+        runner.advance(new FiredTrigger(run, "test"));
 
         List<String> all = List.of("run.started", "run.needs-attention", "step.done", "run.succeeded");
         await().atMost(Duration.ofMinutes(1))
@@ -321,7 +321,7 @@ class WebhookRunTest {
         }
 
         @Override
-        public Optional<ClaimedStep> claim(Turn id, Instant now) {
+        public Optional<ClaimedStep> claim(FiredTrigger id, Instant now) {
             return QuarkusTransaction.requiringNew().call(() -> super.claim(id, now));
         }
 

@@ -24,8 +24,8 @@ import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.FrozenPlans;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
-import io.convoy.execution.turns.NotedTriggers;
-import io.convoy.execution.turns.Turn;
+import io.convoy.execution.triggers.FiredTrigger;
+import io.convoy.execution.triggers.RecordingRunTriggers;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
@@ -54,7 +54,7 @@ public final class RunRig {
     public static final Actor ANN = new Actor("ann");
     public static final Duration LIMIT = Duration.ofMinutes(10);
 
-    public final NotedTriggers triggers = new NotedTriggers();
+    public final RecordingRunTriggers triggers = new RecordingRunTriggers();
     public final ScriptedHandlers scripts = new ScriptedHandlers();
     public final RunStore store;
     public final RunGuards guards;
@@ -159,8 +159,8 @@ public final class RunRig {
         }
     }
 
-    public Turn turn() {
-        return new Turn(run, 1);
+    public FiredTrigger turn() {
+        return new FiredTrigger(run, "test");
     }
 
     public RunState state() {
@@ -222,7 +222,7 @@ public final class RunRig {
         }
 
         @Override
-        public Optional<ClaimedStep> claim(Turn turn, Instant now) {
+        public Optional<ClaimedStep> claim(FiredTrigger turn, Instant now) {
             return inTransaction(() -> super.claim(turn, now));
         }
 

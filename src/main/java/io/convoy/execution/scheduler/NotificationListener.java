@@ -1,0 +1,86 @@
+package io.convoy.execution.scheduler;
+
+import io.convoy.database.OwnConnection;
+import io.convoy.execution.triggers.InstanceNotifier;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
+
+/** Receives what {@link InstanceNotifier} sends. After each reconnect it acts as if it had received every kind of notification. */
+@Singleton
+class NotificationListener {
+
+    private static final Logger LOG = Logger.getLogger(NotificationListener.class);
+    private static final int RECEIVE_TIMEOUT_MILLIS = 1_000;
+
+    private final DataSource database;
+    private final RunScheduler scheduler;
+    private final AdmissionNotifier admission;
+    private final StoppableThread thread = new StoppableThread("notification-listener");
+
+    NotificationListener(DataSource database, RunScheduler scheduler, AdmissionNotifier admission) {
+        this.database = database;
+        this.scheduler = scheduler;
+        this.admission = admission;
+    }
+
+    /** Runs after every observer that may still refuse the start. */
+    void start(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent event) {
+        thread.start(this::listenUntilFailure);
+    }
+
+    void stop(@Observes ShutdownEvent event) throws InterruptedException {
+        thread.stop();
+    }
+
+    private void listenUntilFailure() {
+        try {
+            listen();
+        } catch (SQLException e) {
+            LOG.debugf("No notifications from other instances until the database is back: %s", e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("A notification from another instance could not be handled; Convoy checks everything instead", e);
+        }
+    }
+
+    private void listen() throws SQLException {
+        Connection connection = OwnConnection.of(database);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("listen " + InstanceNotifier.CHANNEL);
+            scheduler.signal();
+            admission.requestCheck();
+            PGConnection postgres = connection.unwrap(PGConnection.class);
+            while (!thread.isStopping()) {
+                dispatch(postgres.getNotifications(RECEIVE_TIMEOUT_MILLIS));
+                // Without a query, a connection that has failed silently would never be noticed.
+                statement.execute("select 1");
+            }
+        } finally {
+            OwnConnection.end(connection);
+        }
+    }
+
+    private void dispatch(PGNotification @Nullable [] notifications) {
+        if (notifications == null) {
+            return;
+        }
+        for (PGNotification notification : notifications) {
+            if (notification.getParameter().equals(InstanceNotifier.RUN_DUE)) {
+                scheduler.signal();
+            } else if (notification.getParameter().equals(InstanceNotifier.ADMISSION_DUE)) {
+                admission.requestCheck();
+            }
+        }
+    }
+}

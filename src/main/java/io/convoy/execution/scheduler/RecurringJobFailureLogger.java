@@ -1,0 +1,32 @@
+package io.convoy.execution.scheduler;
+
+import io.convoy.database.DatabaseOutageReporter;
+import io.convoy.database.DatabaseTrouble;
+import io.quarkus.scheduler.FailedExecution;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import org.jboss.logging.Logger;
+
+/** Logs failures of recurring jobs. It replaces Quarkus' own logging, which would report a database outage every second. */
+@Singleton
+class RecurringJobFailureLogger {
+
+    private static final Logger LOG = Logger.getLogger(RecurringJobFailureLogger.class);
+
+    private final DatabaseOutageReporter outages;
+
+    RecurringJobFailureLogger(DatabaseOutageReporter outages) {
+        this.outages = outages;
+    }
+
+    void onFailure(@Observes FailedExecution execution) {
+        DatabaseTrouble.in(execution.getException()).ifPresentOrElse(outages::lost, () -> logFailure(execution));
+    }
+
+    private static void logFailure(FailedExecution execution) {
+        LOG.errorf(
+                execution.getException(),
+                "An execution of %s failed; the next one starts on schedule",
+                execution.getExecution().getTrigger().getId());
+    }
+}

@@ -1,0 +1,175 @@
+package io.convoy.execution.scheduler;
+
+import io.convoy.database.Parameters;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.quartz.JobDetail;
+import org.quartz.JobPersistenceException;
+import org.quartz.Trigger.CompletedExecutionInstruction;
+import org.quartz.spi.OperableTrigger;
+
+/** The job store of {@link RunScheduler}. It keeps runs moving, one poll at a time, when instances freeze or commits are lost. */
+@SuppressWarnings("unchecked") // JobStoreCMT overrides a generic method without its type parameter.
+final class RunJobStore extends FastFailoverJobStore {
+
+    /** Makes PostgreSQL end the transaction of a frozen or unreachable instance, whose locks would stop all other instances. */
+    static final String LIMIT_IDLE_TIME = "set_config('idle_in_transaction_session_timeout', '5s', true)";
+
+    /**
+     * Quartz's own transactions hold a cluster-wide lock, so they do not wait for the disk. A durable claim implies that its firing is
+     * durable too, because it comes later in the same log; {@link #repairTriggers} handles the loss of the others.
+     */
+    private static final String CONFIGURE_TRANSACTION =
+            "select set_config('synchronous_commit', 'off', true), " + LIMIT_IDLE_TIME;
+
+    /** Firings that this instance does not execute, and those of instances that are no longer registered. */
+    private static final String LOST_FIRINGS = """
+            qrtz_fired_triggers fired
+            where sched_name = 'runs' and fired_time < ?
+              and case when instance_name = ? then entry_id <> all (?)
+                       else not exists (select from qrtz_scheduler_state state
+                                        where state.sched_name = 'runs' and state.instance_name = fired.instance_name) end
+            """;
+
+    /** Triggers that are acquired, blocked or in error without a firing whose end would release them. */
+    private static final String IS_STUCK = """
+            sched_name = 'runs' and trigger_state <> 'WAITING'
+              and not exists (select from qrtz_fired_triggers fired
+                              where fired.sched_name = 'runs' and fired.trigger_name = qrtz_triggers.trigger_name)
+            """;
+
+    private static final String NEEDS_REPAIR = "select exists (select from " + LOST_FIRINGS
+            + ") or exists (select from qrtz_triggers where " + IS_STUCK + ")";
+
+    /** Quartz acquires a trigger up to a second before it fires it. */
+    private static final Duration MIN_AGE_OF_LOST_FIRING = Duration.ofSeconds(3);
+
+    private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
+
+    /** The network timeout of the pool's connections; negative until it is known. */
+    private volatile int poolTimeoutMillis = -1;
+
+    /** Creates a store whose instances check in four times per {@code failureTimeout}. */
+    RunJobStore(String dataSourceName, Duration failureTimeout) {
+        super(failureTimeout.minus(failureTimeout.dividedBy(4)));
+        setClusterCheckinInterval(failureTimeout.dividedBy(4).toMillis());
+        setIsClustered(true);
+        setDataSource(dataSourceName);
+        setNonManagedTXDataSource(dataSourceName);
+        setDontSetAutoCommitFalse(true);
+        setAcquireTriggersWithinLock(true);
+        setUseProperties("true");
+        setDbRetryInterval(250);
+    }
+
+    /** Makes the scheduler thread look for due triggers now. */
+    void signal() {
+        signalSchedulingChangeImmediately(0);
+    }
+
+    /**
+     * Deletes firings that no worker will complete, and releases the triggers that are left without one.
+     *
+     * @param executingIds supplies the fire instance ids of the polls that are in progress on this instance
+     */
+    void repairTriggers(Supplier<String[]> executingIds) throws JobPersistenceException {
+        if (executeInNonManagedTXLock(null, connection -> needsRepair(connection, executingIds.get()), null)) {
+            executeInNonManagedTXLock(LOCK_TRIGGER_ACCESS, connection -> repair(connection, executingIds.get()), null);
+            signal();
+        }
+    }
+
+    private boolean needsRepair(Connection connection, String[] executingIds) throws JobPersistenceException {
+        try (PreparedStatement statement = prepareForLostFirings(connection, NEEDS_REPAIR, executingIds);
+                ResultSet row = statement.executeQuery()) {
+            return row.next() && row.getBoolean(1);
+        } catch (SQLException e) {
+            throw new JobPersistenceException("The triggers of runs cannot be checked", e);
+        }
+    }
+
+    private int repair(Connection connection, String[] executingIds) throws JobPersistenceException {
+        try (PreparedStatement delete = prepareForLostFirings(connection, "delete from " + LOST_FIRINGS, executingIds);
+                PreparedStatement release = connection.prepareStatement(
+                        "update qrtz_triggers set trigger_state = 'WAITING' where " + IS_STUCK)) {
+            delete.executeUpdate();
+            return release.executeUpdate();
+        } catch (SQLException e) {
+            throw new JobPersistenceException("The triggers of runs cannot be repaired", e);
+        }
+    }
+
+    private PreparedStatement prepareForLostFirings(Connection connection, String sql, String[] executingIds)
+            throws SQLException {
+        long firedBefore = System.currentTimeMillis() - MIN_AGE_OF_LOST_FIRING.toMillis();
+        return Parameters.prepare(connection, sql, firedBefore, getInstanceId(), executingIds);
+    }
+
+    /** Quartz unblocks a released trigger even while another instance executes its job, which would start a second poll. */
+    @Override
+    protected void releaseAcquiredTrigger(Connection connection, OperableTrigger trigger)
+            throws JobPersistenceException {
+        super.releaseAcquiredTrigger(connection, trigger);
+        if (checkBlockedState(connection, trigger.getJobKey(), STATE_WAITING).equals(STATE_BLOCKED)) {
+            try {
+                getDelegate()
+                        .updateTriggerStateFromOtherState(connection, trigger.getKey(), STATE_BLOCKED, STATE_WAITING);
+            } catch (SQLException e) {
+                throw new JobPersistenceException("The trigger " + trigger.getKey() + " cannot be blocked", e);
+            }
+        }
+    }
+
+    /**
+     * Unblocks the trigger, unless the firing has been recovered: the trigger may then be blocked by another instance's poll. The
+     * instruction is ignored, because only the transactions of a run may end its trigger.
+     */
+    @Override
+    protected void triggeredJobComplete(
+            Connection connection, OperableTrigger trigger, JobDetail job, CompletedExecutionInstruction instruction)
+            throws JobPersistenceException {
+        try {
+            if (getDelegate().deleteFiredTrigger(connection, trigger.getFireInstanceId()) > 0) {
+                getDelegate()
+                        .updateTriggerStateFromOtherState(connection, trigger.getKey(), STATE_WAITING, STATE_BLOCKED);
+            }
+        } catch (SQLException e) {
+            throw new JobPersistenceException("The trigger " + trigger.getKey() + " cannot be unblocked", e);
+        }
+        signalSchedulingChangeOnTxCompletion(0);
+    }
+
+    /** The short network timeout lets the scheduler follow a database failover that leaves the old connections open. */
+    @Override
+    protected Connection getNonManagedTXConnection() throws JobPersistenceException {
+        Connection connection = super.getNonManagedTXConnection();
+        try (PreparedStatement statement = connection.prepareStatement(CONFIGURE_TRANSACTION)) {
+            if (poolTimeoutMillis < 0) {
+                poolTimeoutMillis = connection.getNetworkTimeout();
+            }
+            connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+            statement.execute();
+            return connection;
+        } catch (SQLException e) {
+            rollbackConnection(connection);
+            cleanupConnection(connection);
+            throw new JobPersistenceException("A transaction of the scheduler cannot be started", e);
+        }
+    }
+
+    @Override
+    protected void closeConnection(Connection connection) {
+        try {
+            if (connection != null && poolTimeoutMillis >= 0) {
+                connection.setNetworkTimeout(Runnable::run, poolTimeoutMillis);
+            }
+        } catch (SQLException e) {
+            getLog().debug("The network timeout of a broken connection cannot be restored", e);
+        }
+        super.closeConnection(connection);
+    }
+}

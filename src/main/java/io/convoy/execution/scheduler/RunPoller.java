@@ -1,0 +1,62 @@
+package io.convoy.execution.scheduler;
+
+import io.convoy.base.RunId;
+import io.convoy.database.DatabaseOutageReporter;
+import io.convoy.database.KeyedTasks;
+import io.convoy.execution.engine.Runner;
+import io.convoy.execution.triggers.FiredTrigger;
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ManagedContext;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import org.jboss.logging.Logger;
+
+/** Executes a poll on Quartz's worker thread. A poll that cannot record its outcome is reported and retried after a backoff. */
+@Singleton
+class RunPoller {
+
+    private static final Logger LOG = Logger.getLogger(RunPoller.class);
+
+    private final Runner runner;
+    private final QuartzRunTriggers triggers;
+    private final DatabaseOutageReporter outages;
+    private final Clock clock;
+    private final KeyedTasks<RunId> polls;
+
+    RunPoller(Runner runner, QuartzRunTriggers triggers, DatabaseOutageReporter outages, Clock clock) {
+        this.runner = runner;
+        this.triggers = triggers;
+        this.outages = outages;
+        this.clock = clock;
+        this.polls = new KeyedTasks<>("Polling run", Runnable::run, outages::lost);
+    }
+
+    /** If this instance was taken for failed, it may still be polling the same run; the new poll then waits for that one. */
+    void poll(FiredTrigger trigger) {
+        polls.follow(trigger.run(), () -> advance(trigger)).join();
+    }
+
+    private void advance(FiredTrigger trigger) {
+        ManagedContext context = Arc.container().requestContext();
+        context.activate();
+        boolean isRecorded = false;
+        try {
+            runner.advance(trigger);
+            isRecorded = true;
+            outages.written();
+        } finally {
+            context.terminate();
+            if (!isRecorded) {
+                postpone(trigger.run());
+            }
+        }
+    }
+
+    private void postpone(RunId run) {
+        try {
+            triggers.postpone(run, clock.instant().plus(outages.lookAgainAfter()));
+        } catch (RuntimeException e) {
+            LOG.debugf(e, "The retry of run %s cannot be postponed; its trigger fires when the database is back", run);
+        }
+    }
+}

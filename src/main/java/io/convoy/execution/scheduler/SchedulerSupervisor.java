@@ -1,0 +1,131 @@
+package io.convoy.execution.scheduler;
+
+import io.convoy.database.DatabaseClock;
+import io.convoy.database.DatabaseOutageReporter;
+import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.OwnConnection;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.scheduler.Scheduler;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import javax.sql.DataSource;
+import org.jboss.logging.Logger;
+
+/**
+ * Supervises this instance's two Quartz schedulers, for runs and for recurring jobs. Twice a second it reads the database's clock, starts
+ * or stops the schedulers, and repairs triggers. It is a thread and not a Quartz job because it must work when Quartz does not.
+ */
+@Singleton
+class SchedulerSupervisor {
+
+    private static final Logger LOG = Logger.getLogger(SchedulerSupervisor.class);
+    private static final String STATUS = "select clock_timestamp(), " + LegacyQueue.HAS_LIVE_INSTANCE;
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final int CYCLES_PER_REPAIR = 2;
+    private static final int CYCLES_PER_SCAN_OF_RUNS = 20;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
+
+    private final DataSource database;
+    private final DatabaseClock clock;
+    private final DatabaseOutageReporter outages;
+    private final RunScheduler runScheduler;
+    private final QuartzRunTriggers triggers;
+    private final LegacyQueue legacyQueue;
+    private final StandbySwitch standbySwitch;
+    private final StoppableThread thread = new StoppableThread("scheduler-supervisor");
+    private long activeCycles;
+
+    SchedulerSupervisor(
+            DataSource database,
+            DatabaseClock clock,
+            DatabaseOutageReporter outages,
+            RunScheduler runScheduler,
+            Scheduler recurringScheduler,
+            RunPoller poller,
+            QuartzRunTriggers triggers,
+            LegacyQueue legacyQueue) {
+        this.database = database;
+        this.clock = clock;
+        this.outages = outages;
+        this.runScheduler = runScheduler;
+        this.triggers = triggers;
+        this.legacyQueue = legacyQueue;
+        this.standbySwitch = new StandbySwitch(
+                () -> {
+                    runScheduler.start(poller::poll);
+                    recurringScheduler.resume();
+                },
+                () -> {
+                    runScheduler.standby();
+                    recurringScheduler.pause();
+                });
+    }
+
+    /** Runs after every observer that may still refuse the start. */
+    void start(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent event) {
+        thread.start(this::superviseUntilFailure);
+    }
+
+    void stop(@Observes ShutdownEvent event) throws InterruptedException {
+        thread.stop();
+        runScheduler.drain(DRAIN_TIMEOUT);
+    }
+
+    private void superviseUntilFailure() {
+        try {
+            Connection connection = OwnConnection.of(database);
+            try {
+                outages.written();
+                do {
+                    supervise(connection);
+                } while (thread.sleep(INTERVAL));
+            } finally {
+                OwnConnection.end(connection);
+            }
+        } catch (SQLException e) {
+            outages.lost(new DatabaseTrouble(e));
+        } catch (RuntimeException e) {
+            DatabaseTrouble.in(e)
+                    .ifPresentOrElse(
+                            outages::lost,
+                            () -> LOG.error("The schedulers could not be checked; Convoy tries again", e));
+        }
+    }
+
+    private void supervise(Connection connection) throws SQLException {
+        boolean isOlderReleaseAlive;
+        long askedNanos = System.nanoTime();
+        try (PreparedStatement statement = connection.prepareStatement(STATUS);
+                ResultSet row = statement.executeQuery()) {
+            row.next();
+            clock.compare(row.getObject(1, OffsetDateTime.class).toInstant(), askedNanos);
+            isOlderReleaseAlive = row.getBoolean(2);
+        }
+        outages.review();
+        legacyQueue.setActive(isOlderReleaseAlive);
+        if (standbySwitch.update(clock.machineAhead(), isOlderReleaseAlive)) {
+            maintainTriggers(activeCycles++);
+        }
+    }
+
+    private void maintainTriggers(long cycle) {
+        if (cycle % CYCLES_PER_REPAIR == 0) {
+            legacyQueue.moveEntriesTo(triggers);
+            runScheduler.repairTriggers();
+        }
+        if (cycle % CYCLES_PER_SCAN_OF_RUNS == 0) {
+            triggers.listRunsWithoutTrigger()
+                    .forEach(run -> QuarkusTransaction.requiringNew().run(() -> triggers.wakeUp(run)));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.convoy.execution.scheduler;
+
+import io.convoy.base.DurationWords;
+import java.time.Duration;
+import org.jboss.logging.Logger;
+
+/**
+ * Keeps this instance's schedulers in standby while they must not fire triggers, and logs the reason once.
+ *
+ * <p>Quartz uses the machine's clock. An instance that is an hour ahead of the database would fire all triggers early, take all other
+ * instances for failed, and postpone the recurring jobs by an hour.
+ */
+final class StandbySwitch {
+
+    private static final Logger LOG = Logger.getLogger(StandbySwitch.class);
+    private static final Duration MAX_CLOCK_OFFSET = Duration.ofSeconds(1);
+
+    private enum Mode {
+        NOT_STARTED,
+        ACTIVE,
+        WRONG_CLOCK,
+        OLDER_RELEASE_ALIVE
+    }
+
+    private final Runnable start;
+    private final Runnable standby;
+    private Mode mode = Mode.NOT_STARTED;
+
+    StandbySwitch(Runnable start, Runnable standby) {
+        this.start = start;
+        this.standby = standby;
+    }
+
+    /**
+     * Starts or stops the schedulers if necessary, and returns whether they are active.
+     *
+     * @param clockOffset how far this machine's clock is ahead of the database's
+     */
+    boolean update(Duration clockOffset, boolean isOlderReleaseAlive) {
+        Mode next = selectMode(clockOffset, isOlderReleaseAlive);
+        if (next != mode) {
+            if (next == Mode.ACTIVE) {
+                start.run();
+            } else if (mode == Mode.ACTIVE) {
+                standby.run();
+            }
+            logChange(next, clockOffset);
+            mode = next;
+        }
+        return mode == Mode.ACTIVE;
+    }
+
+    private static Mode selectMode(Duration clockOffset, boolean isOlderReleaseAlive) {
+        if (clockOffset.abs().compareTo(MAX_CLOCK_OFFSET) >= 0) {
+            return Mode.WRONG_CLOCK;
+        }
+        return isOlderReleaseAlive ? Mode.OLDER_RELEASE_ALIVE : Mode.ACTIVE;
+    }
+
+    private void logChange(Mode next, Duration clockOffset) {
+        if (next == Mode.WRONG_CLOCK) {
+            LOG.errorf(
+                    "This machine's clock differs from the database's by %s: correct it. Until then only other"
+                            + " instances poll runs and run admission and monitors",
+                    DurationWords.of(clockOffset.abs()));
+        } else if (next == Mode.OLDER_RELEASE_ALIVE) {
+            LOG.info("An instance of an older release drives the runs. This instance takes over when the last one"
+                    + " has stopped");
+        } else if (mode != Mode.NOT_STARTED) {
+            LOG.info("This instance now polls runs and runs admission and monitors");
+        }
+    }
+}
