@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -61,12 +61,15 @@ final class CheckpointKey {
         Base64.Encoder base64 = Base64.getEncoder();
         String text = base64.encodeToString(fresh.getPrivate().getEncoded()) + "\n"
                 + base64.encodeToString(fresh.getPublic().getEncoded()) + "\n";
+        // A crash must not leave an empty key file, so the file gets its name last. Temporary files are private.
+        Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(draft, file);
         } catch (FileAlreadyExistsException e) {
-            return;
+            // Another instance has stored its key first, and this one uses that key too.
+            Files.delete(draft);
         }
-        Files.writeString(file, text);
     }
 
     AuditCheckpoint sign(AuditChain head, Instant at) {
