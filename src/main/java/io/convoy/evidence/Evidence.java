@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * @param losses that operators have accepted by name; omitted likewise
  * @param left what an abandoned run leaves to the operator; omitted likewise
  */
-record Evidence(
+public record Evidence(
         String cluster,
         String fleet,
         RunId run,

@@ -3,6 +3,7 @@ package io.convoy.cli.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
 import io.convoy.base.DurationWords;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
@@ -121,7 +122,7 @@ public final class Demo {
             DemoProgram program = new DemoProgram(convoy, List.copyOf(approved.keySet()), neighbours.names(), atOnce);
             program.start();
             DemoWatch watch = new DemoWatch(narrator, new DemoPause(convoy, narrator), program);
-            Map<String, JsonNode> runs = watch.follow(crowd.runs(convoy, order.rollback()));
+            Map<String, RunDetail> runs = watch.follow(crowd.runs(convoy, order.rollback()));
             boolean fine = DemoWatch.stuck(runs).isEmpty()
                     ? proven(convoy, crowd, neighbours, runs, approved)
                     : failed(DemoWatch.stuck(runs));
@@ -139,7 +140,7 @@ public final class Demo {
             ConvoyClient convoy,
             DemoCrowd crowd,
             DemoNeighbours neighbours,
-            Map<String, JsonNode> runs,
+            Map<String, RunDetail> runs,
             Map<String, JsonNode> plans)
             throws IOException {
         narrator.goesOn(() -> "Waiting for the simulated clusters");

@@ -1,6 +1,6 @@
 package io.convoy.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
 import io.convoy.cli.client.ConvoyClient;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ final class DemoCrowd implements AutoCloseable {
     }
 
     /** What each proves of its run. */
-    List<DemoReport> reports(Map<String, JsonNode> runs, boolean rolledBack) {
+    List<DemoReport> reports(Map<String, RunDetail> runs, boolean rolledBack) {
         // The independent checks start tools in processes of their own, which takes seconds.
         Map<DemoCluster, CompletableFuture<List<String>>> objections = new HashMap<>();
         users.keySet()

@@ -1,11 +1,14 @@
 package io.convoy.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
 import io.convoy.cli.output.Narrator;
 import io.convoy.cli.output.ProgressBoard;
 import io.convoy.cli.output.RunView;
+import io.convoy.wave.people.Explanation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +30,7 @@ final class DemoPause {
     }
 
     /** Comes once every run has taken some steps and none has ended. */
-    void mayCome(List<JsonNode> runs, ProgressBoard board) {
+    void mayCome(List<RunDetail> runs, ProgressBoard board) {
         if (over || runs.isEmpty() || !runs.stream().allMatch(DemoPause::isInTheMiddle)) {
             return;
         }
@@ -37,12 +40,11 @@ final class DemoPause {
         Patience.pause(UNTIL_IT_ACTS);
         long begun = begun();
         narrator.say("Paused: a hold on the whole program. Each run waits for:");
-        for (JsonNode run : runs) {
-            String cluster = run.path("cluster").asText();
+        for (RunDetail run : runs) {
+            String cluster = run.summary().cluster();
             narrator.say("  " + cluster + ": "
-                    + convoy.get("/clusters/" + cluster + "/explain")
-                            .path("reason")
-                            .asText());
+                    + convoy.get("/clusters/" + cluster + "/explain", Explanation.class)
+                            .reason());
         }
         Patience.pause(LENGTH);
         long meanwhile = begun() - begun;
@@ -67,11 +69,11 @@ final class DemoPause {
         return begun;
     }
 
-    private static boolean isInTheMiddle(JsonNode run) {
+    private static boolean isInTheMiddle(RunDetail run) {
         int done = 0;
-        for (JsonNode step : run.path("steps")) {
-            done += step.path("status").asText().equals("DONE") ? 1 : 0;
+        for (StepView step : run.steps()) {
+            done += step.status().equals("DONE") ? 1 : 0;
         }
-        return done >= STEPS_BEFORE && done < run.path("steps").size() && !RunView.stands(run);
+        return done >= STEPS_BEFORE && done < run.steps().size() && !RunView.isStopped(run);
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.RunView;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class DemoProgram {
      *
      * @return whether this call raised the limit
      */
-    boolean raiseLimitAtCutover(Collection<JsonNode> runs) {
+    boolean raiseLimitAtCutover(Collection<RunDetail> runs) {
         if (atOnce > 1 || runs.size() == real.size() || runs.stream().noneMatch(DemoProgram::isAtCutover)) {
             return false;
         }
@@ -43,9 +43,9 @@ final class DemoProgram {
         return true;
     }
 
-    private static boolean isAtCutover(JsonNode run) {
-        return RunView.current(run)
-                .filter(step -> step.path("phase").asText().equals("cutover"))
+    private static boolean isAtCutover(RunDetail run) {
+        return RunView.findCurrentStep(run)
+                .filter(step -> step.phase().equals("cutover"))
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerdict;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class DemoProof {
         if (order.rollback()) {
             plans.forEach((cluster, plan) -> faults.addAll(changed(cluster, plan, say)));
         }
-        JsonNode verdict = convoy.get("/audit/verification");
+        AuditVerificationBody verdict = convoy.get("/audit/verification", AuditVerificationBody.class);
         AuditVerdict.lines(verdict).forEach(say);
         if (!AuditVerdict.isFine(verdict)) {
             faults.add("Convoy's audit record has violations: see above");

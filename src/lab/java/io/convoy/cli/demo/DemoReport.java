@@ -1,6 +1,7 @@
 package io.convoy.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.StepView;
 import io.convoy.base.DurationWords;
 import io.convoy.cli.output.Table;
 import io.convoy.cli.output.Terminal;
@@ -17,7 +18,7 @@ import java.util.Map;
  * @param state in which its run must have ended
  * @param objections of a look that has nothing to do with Convoy
  */
-record DemoReport(JsonNode run, DemoUsers.Verdict verdict, String state, List<String> objections) {
+record DemoReport(RunDetail run, DemoUsers.Verdict verdict, String state, List<String> objections) {
 
     DemoReport {
         objections = List.copyOf(objections);
@@ -26,15 +27,15 @@ record DemoReport(JsonNode run, DemoUsers.Verdict verdict, String state, List<St
     String headline() {
         double seconds =
                 phases().values().stream().mapToDouble(Double::doubleValue).sum();
-        return cluster() + ": " + run.path("state").asText() + ", its "
-                + run.path("steps").size() + " steps took " + DurationWords.of(Duration.ofSeconds(Math.round(seconds)));
+        return cluster() + ": " + run.summary().state() + ", its " + run.steps().size() + " steps took "
+                + DurationWords.of(Duration.ofSeconds(Math.round(seconds)));
     }
 
     List<String> faults() {
         List<String> faults = new ArrayList<>();
-        if (!run.path("state").asText().equals(state)) {
+        if (!run.summary().state().equals(state)) {
             faults.add(cluster() + " should have ended " + state + ": "
-                    + run.path("reason").asText());
+                    + run.summary().reason());
         }
         verdict.fault().ifPresent(fault -> faults.add(cluster() + ": " + fault));
         objections.forEach(objection -> faults.add(cluster() + ": independent check: " + objection));
@@ -49,13 +50,13 @@ record DemoReport(JsonNode run, DemoUsers.Verdict verdict, String state, List<St
 
     private Map<String, Double> phases() {
         Map<String, Double> seconds = new LinkedHashMap<>();
-        for (JsonNode step : run.path("steps")) {
-            seconds.merge(step.path("phase").asText(), step.path("seconds").asDouble(), Double::sum);
+        for (StepView step : run.steps()) {
+            seconds.merge(step.phase(), step.seconds(), Double::sum);
         }
         return seconds;
     }
 
     private String cluster() {
-        return run.path("cluster").asText();
+        return run.summary().cluster();
     }
 }

@@ -1,8 +1,11 @@
 package io.convoy.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.RunSummary;
+import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.RunView;
+import io.convoy.wave.people.Explanation;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,17 +40,18 @@ final class DemoRun {
      *
      * @param othersMove whether it may have to wait for others
      */
-    Optional<JsonNode> look(boolean othersMove) {
-        JsonNode runs = convoy.get("/runs?cluster=" + cluster).path("items");
-        if (runs.isEmpty()) {
+    Optional<RunDetail> look(boolean othersMove) {
+        Optional<RunSummary> latest = RunView.findLatest(convoy, cluster);
+        if (latest.isEmpty()) {
             checkStarts(othersMove);
             return Optional.empty();
         }
-        JsonNode run = convoy.get("/runs/" + runs.get(0).path("id").asText());
-        if (RunView.stands(run)) {
+        RunDetail run = RunView.find(convoy, latest.get().id());
+        if (RunView.isStopped(run)) {
             users.phase("after");
         } else {
-            RunView.current(run).ifPresent(step -> accompany(run.path("id").asText(), step));
+            RunView.findCurrentStep(run)
+                    .ifPresent(step -> accompany(run.summary().id(), step));
         }
         return Optional.of(run);
     }
@@ -58,9 +62,8 @@ final class DemoRun {
         }
         if (System.nanoTime() - waitsSince > LONGEST_START.toNanos()) {
             throw new IllegalStateException("The wave did not start " + cluster + ": "
-                    + convoy.get("/clusters/" + cluster + "/explain")
-                            .path("reason")
-                            .asText());
+                    + convoy.get("/clusters/" + cluster + "/explain", Explanation.class)
+                            .reason());
         }
     }
 
@@ -68,45 +71,43 @@ final class DemoRun {
         users.phase(name);
     }
 
-    private void accompany(String run, JsonNode step) {
-        boolean back = step.path("status").asText().equals("UNDOING");
-        users.phase(back ? ROLLING_BACK : step.path("phase").asText());
-        String kind = step.path(back ? "undo" : "kind").asText();
+    private void accompany(String run, StepView step) {
+        boolean back = step.status().equals("UNDOING");
+        users.phase(back ? ROLLING_BACK : step.phase());
+        String kind = RunView.findActiveKind(step);
         // Whoever is started anew before Convoy has looked once would seem to be there since before.
-        boolean hasLooked =
-                !kind.equals("leave-clients") || step.at("/progress/detail").isTextual();
-        if (ASKING.contains(kind) && hasLooked && answered.add(step.path("id").asText() + back)) {
+        boolean hasLooked = !kind.equals("leave-clients") || step.progress().isPresent();
+        if (ASKING.contains(kind) && hasLooked && answered.add(step.id() + back)) {
             answer(run, step, back);
         }
         // Clients with the new list may also contact an old broker, and Convoy then leaves the decision to the
         // operator.
         if (kind.equals("leave-clients")
                 && RunView.awaitsConfirmation(step)
-                && answered.add(step.path("id").asText() + " confirmed")) {
+                && answered.add(step.id() + " confirmed")) {
             confirm(run, step, "the demo has restarted all its clients with the new bootstrap servers");
         }
     }
 
-    private void answer(String run, JsonNode step, boolean back) {
-        if (step.path("kind").asText().equals("point-of-no-return") && rollBack) {
+    private void answer(String run, StepView step, boolean back) {
+        if (step.kind().equals("point-of-no-return") && rollBack) {
             convoy.post("/runs/" + run + "/rollback", Map.of());
             return;
         }
-        if (step.path("id").asText().endsWith(back ? "-start-clients" : "-stop-clients")) {
+        if (step.id().endsWith(back ? "-start-clients" : "-stop-clients")) {
             users.close();
-        } else if (step.path("phase").asText().equals("cutover")) {
+        } else if (step.phase().equals("cutover")) {
             moveClients(back);
         }
-        if (step.path("kind").asText().equals("leave-clients") && !back) {
+        if (step.kind().equals("leave-clients") && !back) {
             // Convoy sees for itself that they have moved.
             return;
         }
         confirm(run, step, "the demo says yes");
     }
 
-    private void confirm(String run, JsonNode step, String comment) {
-        convoy.post(
-                "/runs/" + run + "/steps/" + step.path("id").asText() + "/confirmation", Map.of("comment", comment));
+    private void confirm(String run, StepView step, String comment) {
+        convoy.post("/runs/" + run + "/steps/" + step.id() + "/confirmation", Map.of("comment", comment));
     }
 
     private void moveClients(boolean back) {

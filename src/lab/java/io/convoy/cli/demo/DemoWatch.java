@@ -1,6 +1,6 @@
 package io.convoy.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
 import io.convoy.cli.client.Patience;
 import io.convoy.cli.output.Narrator;
 import io.convoy.cli.output.ProgressBoard;
@@ -28,17 +28,17 @@ final class DemoWatch {
     }
 
     /** The runs as they stand in the end, by cluster. */
-    Map<String, JsonNode> follow(Map<String, DemoRun> followed) {
+    Map<String, RunDetail> follow(Map<String, DemoRun> followed) {
         ProgressBoard board = new ProgressBoard(narrator.out());
-        Map<String, JsonNode> seen = new LinkedHashMap<>();
+        Map<String, RunDetail> seen = new LinkedHashMap<>();
         narrator.goesOn(() -> present);
         do {
             Patience.pause(EVERY);
-            boolean othersMove = seen.values().stream().anyMatch(run -> !RunView.stands(run));
+            boolean othersMove = seen.values().stream().anyMatch(run -> !RunView.isStopped(run));
             followed.forEach((cluster, run) -> run.look(othersMove).ifPresent(found -> seen.put(cluster, found)));
-            List<JsonNode> runs = List.copyOf(seen.values());
+            List<RunDetail> runs = List.copyOf(seen.values());
             board.show(runs);
-            present = runs.isEmpty() ? FIRST : RunView.steps(runs);
+            present = runs.isEmpty() ? FIRST : RunView.describeCurrentSteps(runs);
             pause.mayCome(runs, board);
             if (program.raiseLimitAtCutover(runs)) {
                 board.finish();
@@ -49,16 +49,16 @@ final class DemoWatch {
         return seen;
     }
 
-    private static boolean allStand(Map<String, JsonNode> runs) {
-        return runs.values().stream().allMatch(RunView::stands);
+    private static boolean allStand(Map<String, RunDetail> runs) {
+        return runs.values().stream().allMatch(RunView::isStopped);
     }
 
     /** Why runs wait for a person, in their own words. */
-    static List<String> stuck(Map<String, JsonNode> runs) {
+    static List<String> stuck(Map<String, RunDetail> runs) {
         return runs.values().stream()
-                .filter(run -> RunView.stands(run) && !RunView.ended(run))
-                .map(run -> run.path("cluster").asText() + " needs attention: "
-                        + run.path("reason").asText())
+                .filter(run -> RunView.isStopped(run) && !RunView.isCompleted(run))
+                .map(run -> run.summary().cluster() + " needs attention: "
+                        + run.summary().reason())
                 .toList();
     }
 }

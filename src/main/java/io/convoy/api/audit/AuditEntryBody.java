@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param previous the hash of the entry before
  * @param hash of this entry and {@code previous}
  */
-record AuditEntryBody(
+public record AuditEntryBody(
         long sequence,
         Instant at,
         String actor,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param head the hash of the last of them: noted elsewhere, it proves later that nothing was rewritten
  * @param reason what is wrong behind them; null when nothing is
  */
-record AuditVerificationBody(
+public record AuditVerificationBody(
         boolean intact, long entries, String head, @Nullable String reason, HistoryBody history) {
 
     static AuditVerificationBody of(AuditProof proof, HistoryReport report) {

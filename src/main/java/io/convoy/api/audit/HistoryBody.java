@@ -15,7 +15,7 @@ import java.util.List;
  * @param found how many violations there are
  * @param violations the first of them
  */
-record HistoryBody(
+public record HistoryBody(
         boolean kept, long entries, long starts, long steps, long leases, long found, List<ViolationBody> violations) {
 
     /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastUsedAt to the minute; null where it was never used
  * @param token the secret itself, only in the answer to whoever has it made
  */
-record TokenBody(
+public record TokenBody(
         String id,
         String name,
         List<String> roles,

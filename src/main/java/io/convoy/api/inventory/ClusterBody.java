@@ -12,7 +12,7 @@ import java.time.Instant;
  * @param importedAt when that entry was last changed
  * @param cluster the entry, in the inventory's own form
  */
-record ClusterBody(
+public record ClusterBody(
         String name,
         String fleet,
         String digest,

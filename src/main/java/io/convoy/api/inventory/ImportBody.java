@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param left what of the files was not taken over and is no mistake, with its line
  * @param questions what no file says and people know
  */
-record ImportBody(
+public record ImportBody(
         String fleet,
         List<String> added,
         List<Changed> changed,

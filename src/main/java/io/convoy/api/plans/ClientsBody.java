@@ -8,7 +8,7 @@ import java.util.List;
  * @param known false where Convoy cannot reach the cluster, or cannot ask clusters of its kind
  * @param clients one line each
  */
-record ClientsBody(String cluster, boolean known, List<String> clients) {
+public record ClientsBody(String cluster, boolean known, List<String> clients) {
 
     public ClientsBody {
         clients = List.copyOf(clients);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param approval the one that stands for this revision; null where none does
  * @param plan the plan, the same tree as its YAML
  */
-record PlanBody(
+public record PlanBody(
         String cluster,
         int revision,
         String digest,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fields outside of steps, facts and findings
  */
-record PlanDifferenceBody(
+public record PlanDifferenceBody(
         int revision,
         int against,
         List<Field> fields,

@@ -8,7 +8,8 @@ import java.time.Instant;
  *
  * @param blocked whether it cannot be approved as the cluster is
  */
-record PlanSummary(int revision, String digest, Instant createdAt, String createdBy, int steps, boolean blocked) {
+public record PlanSummary(
+        int revision, String digest, Instant createdAt, String createdBy, int steps, boolean blocked) {
 
     static PlanSummary of(PlanRevision revision) {
         return new PlanSummary(

@@ -1,7 +1,6 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerRights;
-import io.convoy.api.program.HoldsResource.HoldView;
 import io.convoy.wave.admission.WaveReports.ClusterReport;
 import io.convoy.wave.admission.WaveReports.Waits;
 import io.convoy.wave.admission.WaveReports.WaveReport;

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param unfinished in how many of them some cluster never ended
  * @param left clusters that would never end as things are, and what keeps them
  */
-record ForecastBody(
+public record ForecastBody(
         Finish end,
         Map<String, Finish> waves,
         List<ChainLink> criticalChain,

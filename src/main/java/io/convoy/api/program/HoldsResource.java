@@ -7,7 +7,6 @@ import io.convoy.api.http.Page;
 import io.convoy.api.http.YesOrNo;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.people.Holds;
 import io.smallrye.common.annotation.Blocking;
@@ -36,20 +35,6 @@ class HoldsResource {
         this.holds = holds;
         this.caller = caller;
         this.rights = rights;
-    }
-
-    /**
-     * A hold that stands; {@code until} is absent where somebody must let go.
-     *
-     * @param clusters how many it keeps still
-     */
-    public record HoldView(
-            String scope, long clusters, String reason, Optional<Instant> until, String setBy, Instant setAt) {
-        static HoldView of(Holds.Standing standing) {
-            Hold hold = standing.hold();
-            return new HoldView(
-                    hold.scope().value(), standing.clusters(), hold.reason(), hold.until(), hold.setBy(), hold.setAt());
-        }
     }
 
     /** Why, and until when. */

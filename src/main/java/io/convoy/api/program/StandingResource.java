@@ -2,18 +2,15 @@ package io.convoy.api.program;
 
 import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
-import io.convoy.api.program.HoldsResource.HoldView;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.wave.people.Holds;
 import io.convoy.wave.people.ProgramProgress;
-import io.convoy.wave.people.WorkWindow;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** When a cluster may be worked on, and who keeps it still. */
@@ -31,13 +28,6 @@ class StandingResource {
         this.holds = holds;
         this.inventory = inventory;
         this.rights = rights;
-    }
-
-    /** A cluster's window, and the holds on it, its wave, its region or the program. */
-    public record Standing(WorkWindow window, List<HoldView> holds) {
-        public Standing {
-            holds = List.copyOf(holds);
-        }
     }
 
     @GET

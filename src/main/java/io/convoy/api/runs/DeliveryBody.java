@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param status of HTTP; absent where there was no answer
  * @param said what it answered, shortened, for those who may read that; or why there was no answer
  */
-record DeliveryBody(
+public record DeliveryBody(
         long number,
         String message,
         String type,

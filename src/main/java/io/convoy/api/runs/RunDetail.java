@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param left what an abandoned run leaves to the operator; empty for all others
  */
-record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps, List<Leftover> left) {
+public record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps, List<Leftover> left) {
 
     public RunDetail {
         steps = List.copyOf(steps);

@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED, ROLLED_BACK or ABANDONED
  * @param reason what a person wants to know besides the state; may be empty
  */
-record RunSummary(
+public record RunSummary(
         String id,
         String cluster,
         String wave,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param asOf when the cluster was last looked at; null when it never was
  * @param ttlSeconds how long after {@code asOf} this may be relied on
  */
-record ClusterStatusBody(
+public record ClusterStatusBody(
         String cluster,
         long version,
         @Nullable Instant asOf,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when it entered this part of its life, as far as Convoy saw it
  * @param reason why it is not fully available; empty where it is
  */
-record NodeStatusBody(
+public record NodeStatusBody(
         String name,
         String address,
         String datacenter,

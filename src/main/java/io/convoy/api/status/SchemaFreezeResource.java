@@ -44,21 +44,6 @@ class SchemaFreezeResource {
     record SchemaFreezeRequest(
             @Nullable String reason, @Nullable Instant until) {}
 
-    /**
-     * An operator's freeze.
-     *
-     * @param enforcedAt when every node refused drops; null while permits are open or a node does not answer
-     * @param openPermits how many permits from before the freeze are still in use
-     */
-    record SchemaFreezeBody(
-            String cluster,
-            String reason,
-            Instant until,
-            String setBy,
-            Instant setAt,
-            @Nullable Instant enforcedAt,
-            int openPermits) {}
-
     @GET
     @Needs(Permission.FLEET_READ)
     @Operation(summary = "The operator's schema freeze, and whether the nodes enforce it")

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,6 +47,15 @@ public final class ConvoyClient {
 
     public JsonNode get(String path) {
         return read(send("GET", path, BodyPublishers.noBody(), "application/json"));
+    }
+
+    public <T> T get(String path, Class<T> type) {
+        return Answers.read(get(path), type);
+    }
+
+    /** Reads the items of one page of a list. */
+    public <T> List<T> getItems(String path, Class<T> type) {
+        return Answers.readAll(get(path).path("items"), type);
     }
 
     /** The resource in another form, for example {@code text/markdown}. */

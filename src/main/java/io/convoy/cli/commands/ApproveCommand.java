@@ -1,6 +1,9 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.plans.ApprovalBody;
+import io.convoy.api.plans.PlanBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -49,12 +52,12 @@ final class ApproveCommand implements Callable<Integer> {
         ConvoyClient convoy = session.convoy();
         String latest = "/clusters/" + UrlText.of(cluster) + "/plans/latest";
         String approved =
-                digest != null ? digest : convoy.get(latest).path("digest").asText();
+                digest != null ? digest : convoy.get(latest, PlanBody.class).digest();
         JsonNode answer = convoy.put(latest + "/approval", Map.of("digest", approved, "comment", comment));
         return new Outcome(
                 0,
                 answer,
                 List.of("Approved: " + cluster + " revision "
-                        + answer.path("revision").asText() + ", " + approved));
+                        + Answers.read(answer, ApprovalBody.class).revision() + ", " + approved));
     }
 }

@@ -1,7 +1,9 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.audit.AuditCheckpoint;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerdict;
 import io.convoy.cli.output.Column;
@@ -64,8 +66,9 @@ final class AuditCommand {
             JsonNode verdict = against == null
                     ? convoy.get("/audit/verification")
                     : convoy.post("/audit/verification", Map.of("checkpoints", checkpoints(against)));
-            session.show(verdict, COLUMNS, AuditVerdict.lines(verdict));
-            return AuditVerdict.isFine(verdict) ? 0 : 1;
+            AuditVerificationBody verification = Answers.read(verdict, AuditVerificationBody.class);
+            session.show(verdict, COLUMNS, AuditVerdict.lines(verification));
+            return AuditVerdict.isFine(verification) ? 0 : 1;
         }
 
         /** Their signatures are proven here, so that nobody has to believe the server. */

@@ -3,6 +3,9 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.convoy.api.inventory.ImportBody;
+import io.convoy.api.plans.PlanDifferenceBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.FormFiles;
 import io.convoy.cli.client.UrlText;
@@ -12,6 +15,7 @@ import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.PlanDifferenceWords;
 import io.convoy.cli.output.Session;
 import io.convoy.program.form.ProgramForm;
+import io.convoy.wave.people.ProgramVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +54,7 @@ final class DiffCommand {
         JsonNode difference = session.convoy()
                 .get("/clusters/" + UrlText.of(cluster) + "/plans/" + UrlText.of(revision) + "/diff"
                         + (against == null ? "" : "?against=" + UrlText.of(against)));
-        return told(session, difference, PlanDifferenceWords.of(difference));
+        return told(session, difference, PlanDifferenceWords.of(Answers.read(difference, PlanDifferenceBody.class)));
     }
 
     @Command(
@@ -83,9 +87,10 @@ final class DiffCommand {
         JsonNode result = session.convoy()
                 .postForm("/inventory/imports?dryRun=true", FormFiles.of(List.of(Path.of(file)), Optional.empty()));
         ImportReport.show(session, result);
-        boolean alike = result.path("added").isEmpty()
-                && result.path("changed").isEmpty()
-                && result.path("missing").isEmpty();
+        ImportBody changes = Answers.read(result, ImportBody.class);
+        boolean alike = changes.added().isEmpty()
+                && changes.changed().isEmpty()
+                && changes.missing().isEmpty();
         return alike ? 0 : DIFFERENT;
     }
 
@@ -110,11 +115,12 @@ final class DiffCommand {
     }
 
     private static String previous(ConvoyClient convoy) {
-        JsonNode versions = convoy.get("/program/versions?limit=2").path("items");
+        List<ProgramVersions.Version> versions =
+                convoy.getItems("/program/versions?limit=2", ProgramVersions.Version.class);
         if (versions.size() < 2) {
             throw new IllegalStateException("The program has no earlier version to compare with");
         }
-        return versions.get(1).path("version").asText();
+        return Long.toString(versions.get(1).version());
     }
 
     private static List<String> version(ConvoyClient convoy, String number) {

@@ -1,6 +1,8 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.audit.AuditEntryBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
 import io.convoy.cli.client.UrlText;
@@ -69,6 +71,7 @@ final class EventsCommand implements Callable<Integer> {
     private static String newest(JsonNode events, String otherwise) {
         return events.isEmpty()
                 ? otherwise
-                : events.get(events.size() - 1).path("sequence").asText();
+                : Long.toString(Answers.read(events.get(events.size() - 1), AuditEntryBody.class)
+                        .sequence());
     }
 }

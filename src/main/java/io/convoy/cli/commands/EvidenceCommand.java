@@ -1,10 +1,13 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
+import io.convoy.evidence.Evidence;
+import io.convoy.execution.notes.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,7 +53,7 @@ final class EvidenceCommand implements Callable<Integer> {
         String path = "/clusters/" + UrlText.of(cluster) + "/evidence";
         if (file == null) {
             JsonNode evidence = convoy.get(path);
-            session.show(evidence, List.of(), words(evidence));
+            session.show(evidence, List.of(), words(Answers.read(evidence, Evidence.class)));
         } else {
             boolean page = file.toString().toLowerCase(Locale.ROOT).endsWith(".html");
             Files.writeString(file, convoy.getAs(path, page ? "text/html" : "application/json"));
@@ -57,56 +62,45 @@ final class EvidenceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static List<String> words(JsonNode evidence) {
+    private static List<String> words(Evidence evidence) {
         List<String> lines = new ArrayList<>();
-        String end = Times.minute(evidence.path("ended"));
-        lines.add(evidence.path("cluster").asText() + ": "
-                + evidence.path("outcome").asText()
-                + (end.isEmpty() ? ", since " + Times.minute(evidence.path("began")) : ", " + end));
-        lines.add(evidence.path("plan").path("summary").asText());
-        evidence.path("approvals")
-                .forEach(word ->
-                        lines.add("Approved by " + word.path("by").asText() + ", " + Times.minute(word.path("at"))));
-        evidence.path("losses")
-                .forEach(loss -> lines.add("Loss accepted by " + loss.path("by").asText() + ": "
-                        + loss.path("what").asText() + " ("
-                        + loss.path("comment").asText() + ")"));
-        evidence.path("decisions").forEach(decision -> {
-            if (decision.path("what").asText().matches("(?s)step\\.(overridden|waived) .*")) {
-                lines.add(decision.path("by").asText() + ": "
-                        + decision.path("what").asText() + " ("
-                        + decision.path("comment").asText() + ")");
-            }
-        });
-        evidence.path("left")
-                .forEach(leftover -> lines.add("Left: " + leftover.path("text").asText()));
-        for (JsonNode step : evidence.path("steps")) {
-            if (step.path("check").asBoolean() && step.path("status").asText().equals("DONE")) {
+        lines.add(evidence.cluster() + ": " + evidence.outcome() + ", "
+                + evidence.ended().map(Times::minute).orElse("since " + Times.minute(evidence.began())));
+        lines.add(evidence.plan().summary());
+        evidence.approvals()
+                .forEach(approval -> lines.add("Approved by " + approval.by() + ", " + Times.minute(approval.at())));
+        evidence.losses().forEach(loss -> lines.add("Loss accepted by " + describeDecision(loss)));
+        evidence.decisions().stream()
+                .filter(decision -> decision.what().matches("(?s)step\\.(overridden|waived) .*"))
+                .forEach(decision -> lines.add(describeDecision(decision)));
+        evidence.left().forEach(leftover -> lines.add("Left: " + leftover.text()));
+        for (Evidence.Proof step : evidence.steps()) {
+            if (step.check() && step.status().equals("DONE")) {
                 lines.add("");
-                lines.add(step.path("title").asText() + " (" + Times.minute(step.path("at")) + ")");
-                step.path("seen").forEach(note -> lines.add("  " + note.asText()));
+                lines.add(step.title() + " (" + step.at().map(Times::minute).orElse("") + ")");
+                step.seen().forEach(note -> lines.add("  " + note));
             }
         }
-        evidence.path("measurements").forEach(measurement -> lines.addAll(describe(measurement)));
+        evidence.measurements().forEach(measurement -> lines.addAll(describe(measurement)));
         return lines;
     }
 
-    private static List<String> describe(JsonNode measurement) {
-        List<String> lines = new ArrayList<>(
-                List.of("", measurement.path("title").asText() + " (" + Times.minute(measurement.path("at")) + ")"));
-        JsonNode rows = measurement.path("rows");
-        for (int i = 0; i < Math.min(rows.size(), MOST_ROWS); i++) {
-            List<String> cells = new ArrayList<>();
-            for (int column = 0; column < rows.get(i).size(); column++) {
-                cells.add(measurement.path("columns").path(column).asText() + ": "
-                        + rows.get(i).get(column).asText());
-            }
-            lines.add("  " + String.join("; ", cells));
+    private static String describeDecision(Evidence.Word decision) {
+        return decision.by() + ": " + decision.what() + " (" + decision.comment() + ")";
+    }
+
+    private static List<String> describe(Measurement measurement) {
+        List<String> lines =
+                new ArrayList<>(List.of("", measurement.title() + " (" + Times.minute(measurement.at()) + ")"));
+        measurement.rows().stream()
+                .limit(MOST_ROWS)
+                .forEach(row -> lines.add(IntStream.range(0, row.size())
+                        .mapToObj(column -> measurement.columns().get(column) + ": " + row.get(column))
+                        .collect(Collectors.joining("; ", "  ", ""))));
+        if (measurement.rows().size() > MOST_ROWS) {
+            lines.add("  and " + (measurement.rows().size() - MOST_ROWS) + " more; --save writes all");
         }
-        if (rows.size() > MOST_ROWS) {
-            lines.add("  and " + (rows.size() - MOST_ROWS) + " more; --save writes all");
-        }
-        measurement.path("unobserved").forEach(gap -> lines.add("  Not observed: " + gap.asText()));
+        measurement.unobserved().forEach(gap -> lines.add("  Not observed: " + gap));
         return lines;
     }
 }

@@ -1,10 +1,12 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.ExplanationWords;
 import io.convoy.cli.output.Session;
+import io.convoy.wave.people.Explanation;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +35,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         JsonNode why = session.convoy().get("/clusters/" + UrlText.of(cluster) + "/explain");
-        session.show(why, COLUMNS, ExplanationWords.of(why));
+        session.show(why, COLUMNS, ExplanationWords.of(Answers.read(why, Explanation.class)));
         return 0;
     }
 }

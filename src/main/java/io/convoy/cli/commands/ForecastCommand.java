@@ -3,7 +3,7 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.api.program.ForecastBody;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
@@ -30,24 +30,23 @@ final class ForecastCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode forecast = session.convoy().get("/forecast");
-        session.list(ends(forecast), COLUMNS);
-        session.say(forecast.path("left").properties().stream()
-                .map(left -> left.getKey() + " never ends: " + left.getValue().asText())
+        ForecastBody forecast = session.convoy().get("/forecast", ForecastBody.class);
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        forecast.waves().forEach((wave, finish) -> addRow(rows, wave, finish));
+        addRow(rows, "the program", forecast.end());
+        session.list(rows, COLUMNS);
+        session.say(forecast.left().entrySet().stream()
+                .map(cluster -> cluster.getKey() + " never ends: " + cluster.getValue())
                 .toList());
         return 0;
     }
 
-    private static ArrayNode ends(JsonNode forecast) {
-        ArrayNode ends = JsonNodeFactory.instance.arrayNode();
-        forecast.path("waves").properties().forEach(wave -> ends.add(end(wave.getKey(), wave.getValue())));
-        return ends.add(end("the program", forecast.path("end")));
-    }
-
-    private static JsonNode end(String name, JsonNode moments) {
-        ObjectNode end = JsonNodeFactory.instance.objectNode().put("wave", name);
-        moments.properties().forEach(moment -> end.set(moment.getKey(), moment.getValue()));
-        return end;
+    private static void addRow(ArrayNode rows, String name, ForecastBody.Finish finish) {
+        rows.addObject()
+                .put("wave", name)
+                .put("p50", finish.p50())
+                .put("p80", finish.p80())
+                .put("p90", finish.p90());
     }
 
     private static String moment(JsonNode text) {

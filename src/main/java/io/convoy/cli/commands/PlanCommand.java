@@ -1,14 +1,16 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.plans.PlanBody;
 import io.convoy.base.DurationWords;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.MeantClusters;
 import io.convoy.cli.output.MeantClusters.Outcome;
 import io.convoy.cli.output.PlanFiles;
-import io.convoy.cli.output.PlanWords;
+import io.convoy.cli.output.PlanOutline;
 import io.convoy.cli.output.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +48,7 @@ final class PlanCommand implements Callable<Integer> {
             Column.at("cluster", "/cluster"),
             Column.at("revision", "/revision"),
             Column.at("digest", "/digest"),
-            Column.by("blocked", made -> PlanWords.blockers(made.path("plan")).isEmpty() ? "" : "blocked"));
+            Column.by("blocked", made -> PlanOutline.of(made).describeBlockers().isEmpty() ? "" : "blocked"));
 
     @Mixin
     MeantClusters clusters;
@@ -69,30 +71,32 @@ final class PlanCommand implements Callable<Integer> {
     }
 
     private int one(String cluster) {
-        JsonNode plan = made(cluster).path("plan");
-        List<String> blockers = PlanWords.blockers(plan);
+        JsonNode revision = made(cluster);
+        PlanOutline plan = PlanOutline.of(revision);
+        List<String> blockers = plan.describeBlockers();
         session.say(blockers);
-        session.list(plan.path("steps"), STEPS);
+        session.list(revision.at("/plan/steps"), STEPS);
         // The table is longer than a screen. Scripts read the first line, and people the last ones.
-        session.say(PlanWords.warnings(plan));
+        session.say(plan.describeWarnings());
         session.say(blockers);
         return blockers.isEmpty() ? 0 : BLOCKED;
     }
 
     private Outcome oneOfMany(String cluster) {
-        JsonNode made = made(cluster);
-        JsonNode plan = made.path("plan");
-        List<String> blockers = PlanWords.blockers(plan);
-        String words = cluster + ": revision " + made.path("revision").asText() + ", " + PlanWords.length(plan)
-                + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
-        return new Outcome(blockers.isEmpty() ? 0 : BLOCKED, made, List.of(words));
+        JsonNode revision = made(cluster);
+        PlanOutline plan = PlanOutline.of(revision);
+        List<String> blockers = plan.describeBlockers();
+        String summary =
+                cluster + ": revision " + Answers.read(revision, PlanBody.class).revision() + ", "
+                        + plan.describeLength() + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
+        return new Outcome(blockers.isEmpty() ? 0 : BLOCKED, revision, List.of(summary));
     }
 
     private JsonNode made(String cluster) {
         ConvoyClient convoy = session.convoy();
-        JsonNode made = convoy.post("/clusters/" + UrlText.of(cluster) + "/plans", Map.of());
-        write(convoy, cluster, made.path("plan").path("fleet").asText());
-        return made;
+        JsonNode revision = convoy.post("/clusters/" + UrlText.of(cluster) + "/plans", Map.of());
+        write(convoy, cluster, PlanOutline.of(revision).fleet());
+        return revision;
     }
 
     private void write(ConvoyClient convoy, String cluster, String fleet) {

@@ -1,9 +1,9 @@
 package io.convoy.cli.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.Session;
+import io.convoy.program.form.Selection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,10 +60,9 @@ final class ProgramCommand implements Callable<Integer> {
     private static List<String> words(ConvoyClient convoy) {
         List<String> lines = new ArrayList<>(
                 convoy.getAs("/program", "application/yaml").lines().toList());
-        for (JsonNode selection : convoy.get("/program/selections").path("items")) {
-            if (selection.path("clusters").asInt() == 0) {
-                lines.add("# " + selection.path("pointer").asText() + " '"
-                        + selection.path("select").asText() + "' selects 0 clusters");
+        for (Selection selection : convoy.getItems("/program/selections", Selection.class)) {
+            if (selection.clusters() == 0) {
+                lines.add("# " + selection.pointer() + " '" + selection.select() + "' selects 0 clusters");
             }
         }
         return lines;

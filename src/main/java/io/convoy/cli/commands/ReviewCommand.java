@@ -1,10 +1,11 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.plans.ClientsBody;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
-import io.convoy.cli.output.PlanWords;
+import io.convoy.cli.output.PlanOutline;
 import io.convoy.cli.output.Session;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,11 +34,20 @@ final class ReviewCommand implements Callable<Integer> {
         ConvoyClient convoy = session.convoy();
         String path = "/clusters/" + UrlText.of(cluster) + "/plans/latest";
         JsonNode plan = convoy.get(path);
-        List<String> blockers = PlanWords.blockers(plan.path("plan"));
+        List<String> blockers = PlanOutline.of(plan).describeBlockers();
         session.say(blockers);
         session.say(ClusterOverview.of(convoy, cluster));
-        session.say(PlanWords.clients(convoy.get("/clusters/" + UrlText.of(cluster) + "/clients")));
+        session.say(describeClients(convoy.get("/clusters/" + UrlText.of(cluster) + "/clients", ClientsBody.class)));
         session.show(plan, List.of(), List.of("", convoy.getAs(path, "text/markdown")));
         return blockers.isEmpty() ? 0 : BLOCKED;
+    }
+
+    private static List<String> describeClients(ClientsBody body) {
+        if (!body.known()) {
+            return List.of("Clients  unknown: Convoy cannot ask this cluster");
+        }
+        return body.clients().isEmpty()
+                ? List.of("Clients  none is connected now")
+                : body.clients().stream().map(client -> "Client   " + client).toList();
     }
 }

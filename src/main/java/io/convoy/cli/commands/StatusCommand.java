@@ -1,6 +1,9 @@
 package io.convoy.cli.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.status.ClusterStatusBody;
+import io.convoy.api.status.NodeStatusBody;
+import io.convoy.audit.Unreadable;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Pages;
 import io.convoy.cli.client.UrlText;
@@ -10,13 +13,14 @@ import io.convoy.cli.output.HookWords;
 import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Watching;
+import io.convoy.hooks.subscriptions.SubscriberReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -36,7 +40,9 @@ final class StatusCommand implements Callable<Integer> {
             Column.at("datacenter", "/datacenter"),
             Column.at("rack", "/rack"),
             Column.at("lifecycle", "/lifecycle"),
-            Column.by("operation", node -> operation(node.path("operation"))),
+            Column.by(
+                    "operation",
+                    node -> operation(Answers.read(node, NodeStatusBody.class).operation())),
             Column.by("available", node -> node.path("fullyAvailable").asBoolean() ? "yes" : "no"),
             Column.at(WHY_NOT, "/reason"),
             Column.at("since", "/since").onlyWide());
@@ -63,21 +69,23 @@ final class StatusCommand implements Callable<Integer> {
 
     private void fleet(ConvoyClient convoy) {
         if (session.isForPeople()) {
-            session.say(setAside(convoy.get("/unreadable").path("items")).toList());
             session.say(
-                    HookWords.ofSubscribers(Pages.all(convoy, "/subscribers")).toList());
+                    setAside(convoy.getItems("/unreadable", Unreadable.class)).toList());
+            session.say(
+                    HookWords.ofSubscribers(Answers.readAll(Pages.all(convoy, "/subscribers"), SubscriberReport.class))
+                            .toList());
         }
         watching.list(session, () -> Pages.all(convoy, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());
     }
 
     private void cluster(ConvoyClient convoy) {
-        JsonNode status = convoy.get("/clusters/" + UrlText.of(cluster) + "/status");
+        ClusterStatusBody status = convoy.get("/clusters/" + UrlText.of(cluster) + "/status", ClusterStatusBody.class);
         if (session.isForPeople()) {
             session.say(ClusterOverview.of(convoy, cluster));
             session.say(HookWords.ofCluster(convoy, cluster).toList());
             session.say(List.of(schemaChanges(status)));
         }
-        Optional<String> shared = sharedReason(status.path("nodes"));
+        Optional<String> shared = sharedReason(status.nodes());
         shared.ifPresent(reason -> session.say(List.of("No node is available: " + reason)));
         session.say(List.of(""));
         watching.list(
@@ -91,40 +99,32 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /** Why none of them is available, where that is the same for all: it need not be read on each line. */
-    private static Optional<String> sharedReason(JsonNode nodes) {
-        Set<String> reasons = StreamSupport.stream(nodes.spliterator(), false)
-                .map(node -> node.path("reason").asText())
-                .collect(Collectors.toSet());
+    private static Optional<String> sharedReason(List<NodeStatusBody> nodes) {
+        Set<String> reasons = nodes.stream().map(NodeStatusBody::reason).collect(Collectors.toSet());
         return reasons.size() == 1
                 ? reasons.stream().filter(reason -> !reason.isEmpty()).findFirst()
                 : Optional.empty();
     }
 
-    private static Stream<String> setAside(JsonNode unreadable) {
-        return StreamSupport.stream(unreadable.spliterator(), false)
+    private static Stream<String> setAside(List<Unreadable> unreadable) {
+        return unreadable.stream()
                 .map(one -> String.format(
                         "Convoy cannot read this and ignores it; everything else continues: %s %s: %s",
-                        one.path("kind").asText(),
-                        one.path("name").asText(),
-                        one.path("reason").asText()));
+                        one.kind(), one.name(), one.reason()));
     }
 
-    private static String schemaChanges(JsonNode status) {
-        JsonNode changes = status.path("schemaChanges");
+    private static String schemaChanges(ClusterStatusBody status) {
+        ClusterStatusBody.SchemaChanges changes = status.schemaChanges();
         return String.format(
                 "Schema changes: %s (as of %s)",
-                changes.path("allowed").asBoolean()
-                        ? "allowed"
-                        : "not allowed: " + changes.path("reason").asText(),
-                status.path("asOf").asText());
+                changes.allowed() ? "allowed" : "not allowed: " + changes.reason(), status.asOf());
     }
 
-    private static String operation(JsonNode operation) {
-        if (operation.isNull() || operation.isMissingNode()) {
+    private static String operation(NodeStatusBody.@Nullable Operation operation) {
+        if (operation == null) {
             return "";
         }
-        JsonNode progress = operation.path("progress");
-        return operation.path("kind").asText()
-                + (progress.isNumber() ? String.format(" %.0f %%", progress.asDouble() * 100) : "");
+        Double progress = operation.progress();
+        return operation.kind() + (progress == null ? "" : String.format(" %.0f %%", progress * 100));
     }
 }

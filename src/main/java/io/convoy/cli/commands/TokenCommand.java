@@ -1,6 +1,8 @@
 package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.identity.TokenBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.Pages;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.Session;
@@ -10,8 +12,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,13 +90,15 @@ final class TokenCommand {
 
     /** The token alone, for {@code CONVOY_TOKEN=$(…)}. */
     private static int print(Session session, JsonNode made) {
-        session.show(made, COLUMNS, List.of(made.path("token").asText()));
+        session.show(
+                made,
+                COLUMNS,
+                List.of(Objects.requireNonNull(
+                        Answers.read(made, TokenBody.class).token())));
         return 0;
     }
 
     private static String roles(JsonNode token) {
-        return StreamSupport.stream(token.path("roles").spliterator(), false)
-                .map(JsonNode::asText)
-                .collect(Collectors.joining(" "));
+        return String.join(" ", Answers.read(token, TokenBody.class).roles());
     }
 }

@@ -1,7 +1,5 @@
 package io.convoy.cli.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.RunFollower;
 import io.convoy.cli.output.RunView;
 import io.convoy.cli.output.Session;
@@ -25,9 +23,7 @@ final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ConvoyClient convoy = session.convoy();
-        String id = RunView.find(convoy, cluster).path("id").asText();
-        JsonNode run = RunFollower.follow(session, id);
-        return run.path("state").asText().equals("SUCCEEDED") ? 0 : 1;
+        String id = RunView.find(session.convoy(), cluster).summary().id();
+        return RunFollower.follow(session, id).equals("SUCCEEDED") ? 0 : 1;
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.audit.AuditVerificationBody;
+import io.convoy.api.audit.HistoryBody;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,30 +10,22 @@ public final class AuditVerdict {
 
     private AuditVerdict() {}
 
-    public static boolean isFine(JsonNode verdict) {
-        return verdict.path("intact").asBoolean()
-                && verdict.path("history").path("kept").asBoolean();
+    public static boolean isFine(AuditVerificationBody verification) {
+        return verification.intact() && verification.history().kept();
     }
 
-    /** What was checked, and each violation. */
-    public static List<String> lines(JsonNode verdict) {
+    /** Describes what was checked, and each violation. */
+    public static List<String> lines(AuditVerificationBody verification) {
         List<String> lines = new ArrayList<>();
         lines.add(
-                verdict.path("intact").asBoolean()
-                        ? "Audit record: intact, " + verdict.path("entries").asText() + " entries"
-                        : "Audit record: BROKEN: " + verdict.path("reason").asText());
-        JsonNode history = verdict.path("history");
-        String checked = history.path("starts").asText() + " starts, "
-                + history.path("steps").asText() + " steps and "
-                + history.path("leases").asText() + " leases checked";
-        lines.add("History: " + checked + ", "
-                + (history.path("kept").asBoolean()
-                        ? "no violation found"
-                        : history.path("found").asText() + " VIOLATIONS"));
-        history.path("violations")
-                .forEach(
-                        violation -> lines.add("  " + violation.path("sentence").asText()));
-        if (history.path("violations").size() < history.path("found").asLong()) {
+                verification.intact()
+                        ? "Audit record: intact, " + verification.entries() + " entries"
+                        : "Audit record: BROKEN: " + verification.reason());
+        HistoryBody history = verification.history();
+        lines.add("History: " + history.starts() + " starts, " + history.steps() + " steps and " + history.leases()
+                + " leases checked, " + (history.kept() ? "no violation found" : history.found() + " VIOLATIONS"));
+        history.violations().forEach(violation -> lines.add("  " + violation.sentence()));
+        if (history.violations().size() < history.found()) {
             lines.add("  and more");
         }
         return lines;

@@ -1,13 +1,20 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.inventory.ClusterBody;
+import io.convoy.api.inventory.ClusterSummary;
+import io.convoy.api.plans.PlanBody;
+import io.convoy.api.plans.PlanSummary;
+import io.convoy.api.program.Standing;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
+import io.convoy.wave.people.Explanation;
+import io.convoy.wave.people.WorkWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Where a cluster stands, on a few lines: whose it is, its wave, plan, run, window and holds, and what it waits for. */
 public final class ClusterOverview {
@@ -29,89 +36,70 @@ public final class ClusterOverview {
 
     private void read() {
         String path = "/clusters/" + UrlText.of(cluster);
-        JsonNode summary = convoy.get(path).path("summary");
-        JsonNode why = convoy.get(path + "/explain");
-        JsonNode standing = convoy.get(path + "/standing");
-        line("Cluster", about(summary));
-        line("Wave", summary.path("wave").asText("none: add it to a wave of the program, ./convoy program FILE"));
-        line("Plan", plan(convoy.get(path + "/plans?limit=1").path("items").path(0)));
-        line(
+        ClusterSummary summary = convoy.get(path, ClusterBody.class).summary();
+        Explanation explanation = convoy.get(path + "/explain", Explanation.class);
+        Standing restrictions = convoy.get(path + "/standing", Standing.class);
+        addLine("Cluster", describeCluster(summary));
+        addLine(
+                "Wave",
+                Objects.requireNonNullElse(
+                        summary.wave(), "none: add it to a wave of the program, ./convoy program FILE"));
+        addLine(
+                "Plan",
+                convoy.getItems(path + "/plans?limit=1", PlanSummary.class).stream()
+                        .findFirst()
+                        .map(this::describePlan)
+                        .orElse("none: create one with ./convoy plan " + cluster));
+        addLine(
                 "Run",
-                run(convoy.get("/runs?limit=1&cluster=" + UrlText.of(cluster))
-                        .path("items")
-                        .path(0)));
-        line("Window", window(standing.path("window")));
-        for (JsonNode hold : standing.path("holds")) {
-            line("Hold", hold(hold));
-        }
-        ExplanationWords.of(why).forEach(lines::add);
+                RunView.findLatest(convoy, cluster)
+                        .map(run -> run.state() + " since " + Times.minute(run.changedAt()) + ", " + run.id())
+                        .orElse("none yet"));
+        addLine("Window", describeWindow(restrictions.window()));
+        restrictions
+                .holds()
+                .forEach(hold -> addLine(
+                        "Hold",
+                        hold.scope() + " by " + hold.setBy() + " " + Times.describeEnd(hold) + ": " + hold.reason()));
+        lines.addAll(ExplanationWords.of(explanation));
     }
 
-    private void line(String name, String text) {
+    private void addLine(String name, String text) {
         lines.add(String.format("%-8s %s", name, text));
     }
 
-    static String about(JsonNode summary) {
-        JsonNode owner = summary.path("owner");
+    private static String describeCluster(ClusterSummary summary) {
+        String owner = Stream.of(summary.owner().team(), summary.owner().contact())
+                .filter(part -> part != null && !part.isEmpty())
+                .collect(Collectors.joining(", "));
         return Stream.of(
-                        summary.path("kind").asText() + " "
-                                + summary.path("version").asText(),
-                        summary.path("nodes").asText() + " nodes",
-                        words(summary.path("regions")),
-                        summary.path("environment").asText(),
-                        summary.path("tier").asText(),
-                        Stream.of(
-                                        owner.path("team").asText(""),
-                                        owner.path("contact").asText(""))
-                                .filter(part -> !part.isEmpty())
-                                .collect(Collectors.joining(", ", "of ", "")))
-                .filter(part -> !part.isBlank() && !part.equals("of "))
+                        summary.kind() + " " + summary.version(),
+                        summary.nodes() + " nodes",
+                        String.join(", ", summary.regions()),
+                        summary.environment(),
+                        summary.tier(),
+                        owner.isEmpty() ? "" : "of " + owner)
+                .filter(part -> !part.isBlank())
                 .collect(Collectors.joining("; "));
     }
 
-    private static String words(JsonNode texts) {
-        return StreamSupport.stream(texts.spliterator(), false)
-                .map(JsonNode::asText)
-                .collect(Collectors.joining(", "));
-    }
-
-    private String plan(JsonNode plan) {
-        if (plan.isMissingNode()) {
-            return "none: create one with ./convoy plan " + cluster;
-        }
-        String number = plan.path("revision").asText();
-        String revision = "revision " + number + ", " + plan.path("steps").asText() + " steps, ";
-        if (convoy.get("/clusters/" + UrlText.of(cluster) + "/plans/" + number)
-                .path("approval")
-                .isObject()) {
+    private String describePlan(PlanSummary plan) {
+        String revision = "revision " + plan.revision() + ", " + plan.steps() + " steps, ";
+        if (convoy.get("/clusters/" + UrlText.of(cluster) + "/plans/" + plan.revision(), PlanBody.class)
+                        .approval()
+                != null) {
             return revision + "approved";
         }
         return revision
-                + (plan.path("blocked").asBoolean()
+                + (plan.blocked()
                         ? "BLOCKED: ./convoy review " + cluster + " shows why"
                         : "not approved: ./convoy review " + cluster + ", ./convoy approve " + cluster);
     }
 
-    private static String run(JsonNode run) {
-        return run.isMissingNode()
-                ? "none yet"
-                : run.path("state").asText() + " since " + Times.minute(run.path("changedAt")) + ", "
-                        + run.path("id").asText();
-    }
-
-    static String window(JsonNode window) {
-        String change = Times.minute(window.path("changes"));
-        if (window.path("open").asBoolean()) {
-            return change.isEmpty() ? "always open" : "open until " + change;
-        }
-        return change.isEmpty() ? "closed, and no opening is planned" : "closed, opens " + change;
-    }
-
-    private static String hold(JsonNode hold) {
-        String until = hold.path("until").isTextual()
-                ? "until " + Times.minute(hold.path("until"))
-                : "until ./convoy release " + hold.path("scope").asText();
-        return hold.path("scope").asText() + " by " + hold.path("setBy").asText() + " " + until + ": "
-                + hold.path("reason").asText();
+    private static String describeWindow(WorkWindow window) {
+        Optional<String> change = window.changes().map(Times::minute);
+        return window.open()
+                ? change.map(time -> "open until " + time).orElse("always open")
+                : change.map(time -> "closed, opens " + time).orElse("closed, and no opening is planned");
     }
 }

@@ -1,24 +1,20 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.wave.people.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Why a cluster is or is not moving, in words. */
+/** Describes why a cluster is or is not moving. */
 public final class ExplanationWords {
 
     private ExplanationWords() {}
 
-    public static List<String> of(JsonNode why) {
+    public static List<String> of(Explanation explanation) {
         List<String> lines = new ArrayList<>();
-        lines.add(why.path("cluster").asText() + ": " + why.path("reason").asText());
-        why.path("instructions").forEach(instruction -> lines.add("  - " + instruction.asText()));
-        if (why.path("expectedRelease").isTextual()) {
-            lines.add("Expected release: " + Times.minute(why.path("expectedRelease")));
-        }
-        if (why.path("expectedStart").isTextual()) {
-            lines.add("Expected to start: " + Times.minute(why.path("expectedStart")));
-        }
+        lines.add(explanation.cluster() + ": " + explanation.reason());
+        explanation.instructions().forEach(instruction -> lines.add("  - " + instruction));
+        explanation.expectedRelease().ifPresent(time -> lines.add("Expected release: " + Times.minute(time)));
+        explanation.expectedStart().ifPresent(time -> lines.add("Expected to start: " + Times.minute(time)));
         return lines;
     }
 }

@@ -1,11 +1,13 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.DeliveryBody;
+import io.convoy.base.DurationWords;
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.inventory.model.Counted;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** What there is to say of customers' automation; nothing where all is well. */
 public final class HookWords {
@@ -14,48 +16,42 @@ public final class HookWords {
 
     private HookWords() {}
 
-    /** Those that have not taken an event. */
-    public static Stream<String> ofSubscribers(JsonNode subscribers) {
-        return StreamSupport.stream(subscribers.spliterator(), false)
-                .filter(subscriber -> subscriber.path("attempts").asInt() > 0)
-                .map(HookWords::behind);
+    /** Describes each subscriber that has not accepted an event. */
+    public static Stream<String> ofSubscribers(List<SubscriberReport> subscribers) {
+        return subscribers.stream()
+                .filter(subscriber -> subscriber.attempts() > 0)
+                .map(HookWords::describeBacklog);
     }
 
-    private static String behind(JsonNode subscriber) {
+    private static String describeBacklog(SubscriberReport subscriber) {
         return String.format(
                 "Subscriber %s: %s since %s; %s, the last with: %s; next try at %s",
-                subscriber.path("receiver").asText(),
-                Counted.of(subscriber.path("backlog").asInt(), "event waits", "events wait"),
-                Times.second(subscriber.path("oldest")),
-                Counted.of(subscriber.path("attempts").asInt(), "failed attempt"),
-                subscriber.path("reason").asText(),
-                Times.second(subscriber.path("due")));
+                subscriber.receiver(),
+                Counted.of(subscriber.backlog(), "event waits", "events wait"),
+                subscriber.oldest().map(DurationWords::moment).orElse(""),
+                Counted.of(subscriber.attempts(), "failed attempt"),
+                subscriber.reason(),
+                subscriber.due().map(DurationWords::moment).orElse(""));
     }
 
-    /** What the webhook of the cluster's latest run answered last, unless it agreed. */
+    /** Describes the last webhook request of the cluster's latest run, unless the receiver agreed to it. */
     public static Stream<String> ofCluster(ConvoyClient convoy, String cluster) {
-        JsonNode runs = convoy.get("/runs?cluster=" + cluster + "&limit=1").path("items");
-        return runs.isEmpty() ? Stream.empty() : lastAsked(convoy, runs.get(0)).map(HookWords::asked).stream();
+        return RunView.findLatest(convoy, cluster).stream()
+                .flatMap(run -> convoy.getItems("/runs/" + run.id() + "/deliveries", DeliveryBody.class).stream())
+                .filter(delivery -> delivery.type().equals(QUESTION))
+                .limit(1)
+                .filter(delivery -> !delivery.verdict().equals(Optional.of("AGREED")))
+                .map(HookWords::describeDelivery);
     }
 
-    private static Optional<JsonNode> lastAsked(ConvoyClient convoy, JsonNode run) {
-        JsonNode sent =
-                convoy.get("/runs/" + run.path("id").asText() + "/deliveries").path("items");
-        return StreamSupport.stream(sent.spliterator(), false)
-                .filter(delivery -> delivery.path("type").asText().equals(QUESTION))
-                .findFirst()
-                .filter(last -> !last.path("verdict").asText().equals("AGREED"));
-    }
-
-    private static String asked(JsonNode delivery) {
-        String said = delivery.path("said").asText();
+    private static String describeDelivery(DeliveryBody delivery) {
         return String.format(
                 "Webhook %s: step %s, request %d at %s: %s%s",
-                delivery.path("receiver").asText(),
-                delivery.path("step").asText(),
-                delivery.path("attempt").asInt(),
-                Times.second(delivery.path("sentAt")),
-                delivery.path("verdict").asText("no answer yet"),
-                said.isEmpty() ? "" : ", " + said);
+                delivery.receiver(),
+                delivery.step().orElse(""),
+                delivery.attempt(),
+                DurationWords.moment(delivery.sentAt()),
+                delivery.verdict().orElse("no answer yet"),
+                delivery.said().isEmpty() ? "" : ", " + delivery.said());
     }
 }

@@ -3,8 +3,11 @@ package io.convoy.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.convoy.api.inventory.ImportBody;
+import io.convoy.cli.client.Answers;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 
 /** What an import has changed, or would change, as a diff: one line for each cluster and each fact. */
 public final class ImportReport {
@@ -21,84 +24,79 @@ public final class ImportReport {
     }
 
     /** In words for people, whole as JSON or YAML, and otherwise a row for each cluster that is not as it was. */
-    public static void show(Session session, JsonNode result) {
+    public static void show(Session session, JsonNode answer) {
+        ImportBody result = Answers.read(answer, ImportBody.class);
         if (session.isForPeople()) {
-            new ImportReport(session.out()).show(result);
-        } else if (session.isForTrees()) {
-            session.list(result, CHANGES);
+            new ImportReport(session.out()).printReport(result);
         } else {
-            session.list(changes(result), CHANGES);
+            session.list(session.isForTrees() ? answer : listChanges(result), CHANGES);
         }
     }
 
-    private static ArrayNode changes(JsonNode result) {
-        ArrayNode changes = JsonNodeFactory.instance.arrayNode();
-        for (String change : List.of("added", "changed", "removed", "missing")) {
-            result.path(change).forEach(cluster -> changes.addObject()
-                    .put("cluster", cluster.path("name").asText(cluster.asText()))
-                    .put("change", change));
-        }
-        return changes;
+    private static ArrayNode listChanges(ImportBody result) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        result.added().forEach(cluster -> addRow(rows, cluster, "added"));
+        result.changed().forEach(cluster -> addRow(rows, cluster.name(), "changed"));
+        result.removed().forEach(cluster -> addRow(rows, cluster, "removed"));
+        result.missing().forEach(cluster -> addRow(rows, cluster, "missing"));
+        return rows;
     }
 
-    private void show(JsonNode result) {
-        result.path("recognisedAs").forEach(what -> out.println("Read as " + what.asText()));
-        result.path("understood").forEach(what -> out.println("  " + what.asText()));
-        result.path("guessed").forEach(what -> out.println("Guessed, " + what.asText()));
-        JsonNode facts = result.path("facts");
-        list("+", result.path("added"), facts);
-        changed(result.path("changed"));
-        list("-", result.path("removed"), facts);
-        if (!result.path("missing").isEmpty()) {
+    private static void addRow(ArrayNode rows, String cluster, String change) {
+        rows.addObject().put("cluster", cluster).put("change", change);
+    }
+
+    private void printReport(ImportBody result) {
+        result.recognisedAs().forEach(format -> out.println("Read as " + format));
+        result.understood().forEach(note -> out.println("  " + note));
+        result.guessed().forEach(guess -> out.println("Guessed, " + guess));
+        printClusters("+", result.added(), result.facts());
+        printChanges(result.changed());
+        printClusters("-", result.removed(), result.facts());
+        if (!result.missing().isEmpty()) {
             out.println("Not in the file, but kept (--prune removes them):");
-            list(" ", result.path("missing"), facts);
+            printClusters(" ", result.missing(), result.facts());
         }
-        result.path("left").forEach(left -> out.println("Skipped, " + left.asText()));
-        result.path("questions").forEach(question -> out.println("Missing information: " + question.asText()));
-        sum(result);
+        result.left().forEach(skipped -> out.println("Skipped, " + skipped));
+        result.questions().forEach(question -> out.println("Missing information: " + question));
+        printTotals(result);
         out.flush();
     }
 
-    private void list(String sign, JsonNode names, JsonNode facts) {
-        for (int i = 0; i < Math.min(names.size(), MOST_LISTED); i++) {
-            String name = names.get(i).asText();
-            out.printf("%s %s  %s%n", sign, name, facts.path(name).asText());
-        }
-        rest(names);
+    private void printClusters(String sign, List<String> names, Map<String, String> facts) {
+        names.stream()
+                .limit(MOST_LISTED)
+                .forEach(name -> out.printf("%s %s  %s%n", sign, name, facts.getOrDefault(name, "")));
+        printOmitted(names.size());
     }
 
-    private void changed(JsonNode clusters) {
-        for (int i = 0; i < Math.min(clusters.size(), MOST_LISTED); i++) {
-            out.println("~ " + clusters.get(i).path("name").asText());
-            clusters.get(i).path("facts").forEach(this::fact);
-        }
-        rest(clusters);
+    private void printChanges(List<ImportBody.Changed> clusters) {
+        clusters.stream().limit(MOST_LISTED).forEach(cluster -> {
+            out.println("~ " + cluster.name());
+            cluster.facts()
+                    .forEach(fact -> out.printf(
+                            "    %s: %s%n",
+                            fact.fact(), PlanDifferenceWords.describeChange(fact.before(), fact.after())));
+        });
+        printOmitted(clusters.size());
     }
 
-    private void fact(JsonNode fact) {
-        out.printf(
-                "    %s: %s → %s%n",
-                fact.path("fact").asText(),
-                fact.path("before").asText("(nothing)"),
-                fact.path("after").asText("(nothing)"));
-    }
-
-    private void rest(JsonNode items) {
-        if (items.size() > MOST_LISTED) {
-            out.println("  … and " + (items.size() - MOST_LISTED) + " more");
+    private void printOmitted(int total) {
+        if (total > MOST_LISTED) {
+            out.println("  … and " + (total - MOST_LISTED) + " more");
         }
     }
 
-    private void sum(JsonNode result) {
-        String verb = result.path("dryRun").asBoolean() ? "would be " : "";
+    private void printTotals(ImportBody result) {
+        String verb = result.dryRun() ? "would be " : "";
         out.printf(
                 "%d clusters %sadded, %d %schanged, %d %sremoved, %d unchanged%n",
-                result.path("added").size(),
+                result.added().size(),
                 verb,
-                result.path("changed").size(),
+                result.changed().size(),
                 verb,
-                result.path("removed").size(),
+                result.removed().size(),
                 verb,
-                result.path("unchanged").asInt());
+                result.unchanged());
     }
 }

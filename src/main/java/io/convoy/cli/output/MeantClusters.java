@@ -3,6 +3,8 @@ package io.convoy.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.convoy.api.inventory.ClusterSummary;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ApiRefusal;
 import io.convoy.cli.client.Pages;
 import io.convoy.cli.client.UrlText;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,10 +40,8 @@ public final class MeantClusters {
     public List<String> names(Session session) {
         List<String> names = new ArrayList<>(named);
         if (select != null) {
-            JsonNode selected = Pages.all(session.convoy(), "/clusters?select=" + UrlText.of(select));
-            StreamSupport.stream(selected.spliterator(), false)
-                    .map(cluster -> cluster.path("name").asText())
-                    .forEach(names::add);
+            Answers.readAll(Pages.all(session.convoy(), "/clusters?select=" + UrlText.of(select)), ClusterSummary.class)
+                    .forEach(cluster -> names.add(cluster.name()));
         }
         if (names.isEmpty()) {
             throw select == null

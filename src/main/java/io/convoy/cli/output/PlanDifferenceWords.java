@@ -1,9 +1,11 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.plans.PlanDifferenceBody;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** What a revision of a plan has changed, line by line. */
 public final class PlanDifferenceWords {
@@ -13,35 +15,32 @@ public final class PlanDifferenceWords {
     private PlanDifferenceWords() {}
 
     /** Empty where nothing differs. */
-    public static List<String> of(JsonNode difference) {
+    public static List<String> of(PlanDifferenceBody difference) {
         List<String> lines = new ArrayList<>();
-        fields(lines, "~ ", difference.path("fields"));
-        for (JsonNode step : difference.path("steps")) {
-            lines.add(sign(step) + " step " + step.path("id").asText() + "  "
-                    + step.path("title").asText());
-            fields(lines, "    ", step.path("fields"));
-        }
-        for (JsonNode fact : difference.path("facts")) {
-            lines.add("~ fact " + fact.path("name").asText() + ": " + change(fact));
-        }
-        for (JsonNode finding : difference.path("findings")) {
-            lines.add(sign(finding) + " " + finding.path("severity").asText() + " "
-                    + finding.path("subject").asText() + ": "
-                    + finding.path("message").asText());
-        }
+        addFields(lines, "~ ", difference.fields());
+        difference.steps().forEach(step -> {
+            lines.add(findSign(step.kind()) + " step " + step.id() + "  " + step.title());
+            addFields(lines, "    ", step.fields());
+        });
+        difference
+                .facts()
+                .forEach(fact -> lines.add("~ fact " + fact.name() + ": " + describeChange(fact.then(), fact.now())));
+        difference
+                .findings()
+                .forEach(finding -> lines.add(findSign(finding.kind()) + " " + finding.severity() + " "
+                        + finding.subject() + ": " + finding.message()));
         return lines;
     }
 
-    private static void fields(List<String> lines, String before, JsonNode fields) {
-        fields.forEach(field -> lines.add(before + field.path("pointer").asText() + ": " + change(field)));
+    private static void addFields(List<String> lines, String prefix, List<PlanDifferenceBody.Field> fields) {
+        fields.forEach(field -> lines.add(prefix + field.pointer() + ": " + describeChange(field.then(), field.now())));
     }
 
-    private static String change(JsonNode value) {
-        return value.path("then").asText("(nothing)") + " → "
-                + value.path("now").asText("(nothing)");
+    static String describeChange(@Nullable String before, @Nullable String after) {
+        return Objects.requireNonNullElse(before, "(nothing)") + " → " + Objects.requireNonNullElse(after, "(nothing)");
     }
 
-    private static String sign(JsonNode change) {
-        return SIGNS.getOrDefault(change.path("kind").asText(), "~");
+    private static String findSign(String kind) {
+        return SIGNS.getOrDefault(kind, "~");
     }
 }

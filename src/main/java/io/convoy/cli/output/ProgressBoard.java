@@ -1,10 +1,14 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.RunSummary;
+import io.convoy.api.runs.StepView;
+import io.convoy.execution.run.Progress;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 
 /**
@@ -24,20 +28,16 @@ public final class ProgressBoard {
         this.out = out;
     }
 
-    public void show(JsonNode run) {
-        show(List.of(run));
-    }
-
-    public void show(List<JsonNode> runs) {
+    public void show(List<RunDetail> runs) {
         erase();
-        for (JsonNode run : runs) {
-            String whose = runs.size() > 1 ? run.path("cluster").asText() + ": " : "";
-            run.path("steps").forEach(step -> tell(run.path("id").asText(), whose, step));
+        for (RunDetail run : runs) {
+            String prefix = runs.size() > 1 ? run.summary().cluster() + ": " : "";
+            run.steps().forEach(step -> printIfEnded(run.summary().id(), prefix, step));
         }
-        runs.forEach(this::printRequest);
+        runs.forEach(run -> RunView.findCurrentStep(run).ifPresent(step -> printRequest(run.summary(), step)));
         if (redraws) {
-            runs.forEach(run -> RunView.current(run)
-                    .ifPresent(step -> draw(step, run.path("reason").asText())));
+            runs.forEach(run -> RunView.findCurrentStep(run)
+                    .ifPresent(step -> draw(step, run.summary().reason())));
         }
         out.flush();
     }
@@ -47,55 +47,41 @@ public final class ProgressBoard {
         out.flush();
     }
 
-    private void tell(String run, String whose, JsonNode step) {
-        String status = step.path("status").asText();
-        boolean ended = status.equals("DONE") || status.equals("UNDONE");
-        if (ended && told.add(run + step.path("id").asText() + status)) {
+    private void printIfEnded(String runId, String prefix, StepView step) {
+        boolean hasEnded = step.status().equals("DONE") || step.status().equals("UNDONE");
+        if (hasEnded && told.add(runId + step.id() + step.status())) {
             out.printf(
                     "  %s %-44s %6.1f s  %s%n",
-                    status.equals("DONE") ? "✔" : "↩",
-                    clipped(whose + step.path("title").asText(), 44),
-                    step.path("seconds").asDouble(),
-                    clipped(step.path("evidence").path(0).asText(), Math.max(20, Terminal.width() - 60)));
+                    step.status().equals("DONE") ? "✔" : "↩",
+                    clipped(prefix + step.title(), 44),
+                    step.seconds(),
+                    clipped(step.evidence().stream().findFirst().orElse(""), Math.max(20, Terminal.width() - 60)));
         }
     }
 
     /** Prints what the operator has to do once and in full, also into a pipe. */
-    private void printRequest(JsonNode run) {
-        RunView.current(run)
-                .filter(step -> step.at("/progress/request").isObject())
-                .ifPresent(step -> {
-                    JsonNode request = step.at("/progress/request");
-                    List<String> lines = new ArrayList<>();
-                    request.path("instructions").forEach(instruction -> lines.add(instruction.asText()));
-                    if (lines.isEmpty()) {
-                        lines.add(step.at("/progress/detail").asText());
-                    }
-                    if (RunView.awaitsConfirmation(step)) {
-                        lines.add("Then confirm it: ./convoy answer "
-                                + run.path("cluster").asText());
-                    }
-                    String key = run.path("id").asText()
-                            + step.path("id").asText()
-                            + step.path("status").asText();
-                    lines.stream().filter(line -> told.add(key + line)).forEach(line -> out.println("  ! " + line));
-                });
+    private void printRequest(RunSummary run, StepView step) {
+        step.progress().ifPresent(progress -> progress.request().ifPresent(request -> {
+            List<String> lines = new ArrayList<>(request.instructions());
+            if (lines.isEmpty()) {
+                lines.add(progress.detail());
+            }
+            if (RunView.awaitsConfirmation(step)) {
+                lines.add("Then confirm it: ./convoy answer " + run.cluster());
+            }
+            String key = run.id() + step.id() + step.status();
+            lines.stream().filter(line -> told.add(key + line)).forEach(line -> out.println("  ! " + line));
+        }));
     }
 
-    private void draw(JsonNode step, String reason) {
+    private void draw(StepView step, String reason) {
         List<String> lines = new ArrayList<>();
-        JsonNode progress = step.path("progress");
+        Progress progress = step.progress().orElseGet(() -> Progress.unmeasured(reason));
         lines.add(String.format(
-                "  ▶ %-44s %s  %s",
-                clipped(step.path("title").asText(), 44),
-                bar(progress.path("fraction")),
-                progress.path("detail").asText(reason)));
-        for (JsonNode part : progress.path("parts")) {
-            lines.add(String.format(
-                    "      %-40s %s  %s",
-                    clipped(part.path("name").asText(), 40),
-                    bar(part.path("fraction")),
-                    part.path("detail").asText()));
+                "  ▶ %-44s %s  %s", clipped(step.title(), 44), bar(progress.fraction()), progress.detail()));
+        for (Progress.Part part : progress.parts()) {
+            lines.add(
+                    String.format("      %-40s %s  %s", clipped(part.name(), 40), bar(part.fraction()), part.detail()));
         }
         lines.forEach(line -> out.println(clipped(line.replace('\n', ' '), Terminal.width() - 1)));
         drawn += lines.size();
@@ -109,12 +95,12 @@ public final class ProgressBoard {
         }
     }
 
-    static String bar(JsonNode fraction) {
-        if (!fraction.isNumber()) {
+    static String bar(OptionalDouble fraction) {
+        if (fraction.isEmpty()) {
             return " ".repeat(BAR + 5);
         }
-        int full = (int) Math.round(fraction.asDouble() * BAR);
-        return "█".repeat(full) + "░".repeat(BAR - full) + String.format("%4.0f%%", fraction.asDouble() * 100);
+        int full = (int) Math.round(fraction.getAsDouble() * BAR);
+        return "█".repeat(full) + "░".repeat(BAR - full) + String.format("%4.0f%%", fraction.getAsDouble() * 100);
     }
 
     private static String clipped(String text, int width) {

@@ -1,11 +1,12 @@
 package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Shows a run while it goes on, until it ends or stands. */
 public final class RunFollower {
@@ -14,25 +15,22 @@ public final class RunFollower {
 
     private RunFollower() {}
 
-    /** The run as it stands in the end; programs are told of nothing before. */
-    public static JsonNode follow(Session session, String id) {
+    /** Follows the run until it stops and returns its last state. Output for scripts shows only that state. */
+    public static String follow(Session session, String id) {
+        ConvoyClient convoy = session.convoy();
         ProgressBoard board = new ProgressBoard(session.out());
-        JsonNode run = await(session.convoy(), id, session.isForPeople() ? board::show : seen -> {});
-        if (session.isForPeople()) {
-            board.finish();
-        }
-        session.show(run, Listing.RUNS.columns(), List.of(RunView.words(run)));
-        return run;
-    }
-
-    private static JsonNode await(ConvoyClient convoy, String id, Consumer<JsonNode> each) {
-        JsonNode run = convoy.get("/runs/" + id);
-        each.accept(run);
-        while (!RunView.stands(run)) {
+        while (true) {
+            JsonNode answer = convoy.get("/runs/" + id);
+            RunDetail run = Answers.read(answer, RunDetail.class);
+            if (session.isForPeople()) {
+                board.show(List.of(run));
+            }
+            if (RunView.isStopped(run)) {
+                board.finish();
+                session.show(answer, Listing.RUNS.columns(), List.of(RunView.describeState(run.summary())));
+                return run.summary().state();
+            }
             Patience.pause(EVERY);
-            run = convoy.get("/runs/" + id);
-            each.accept(run);
         }
-        return run;
     }
 }

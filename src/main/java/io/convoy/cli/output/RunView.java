@@ -1,107 +1,110 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.RunSummary;
+import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
 import io.convoy.cli.client.UrlText;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
-/** Questions about a run as the API tells it. */
+/** Finds runs through the API and interprets their states. */
 public final class RunView {
 
-    private static final Set<String> STANDING =
+    private static final Set<String> STOPPED_STATES =
             Set.of("SUCCEEDED", "ROLLED_BACK", "ABANDONED", "NEEDS_ATTENTION", "PAUSED");
-
-    private static final Set<String> ENDED = Set.of("SUCCEEDED", "ROLLED_BACK");
-
-    private static final Duration EVERY = Duration.ofSeconds(1);
-
+    private static final Set<String> COMPLETED_STATES = Set.of("SUCCEEDED", "ROLLED_BACK");
+    private static final Set<String> CURRENT_STEP_STATUSES = Set.of("UNDER_WAY", "UNDOING", "FAILED");
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private RunView() {}
 
-    public static JsonNode latest(ConvoyClient convoy, String cluster) {
-        JsonNode runs = convoy.get("/runs?cluster=" + cluster + "&limit=1").path("items");
-        if (runs.isEmpty()) {
-            throw new IllegalStateException("Cluster " + cluster
-                    + " has no run: approve its plan and start its wave, or see ./convoy explain " + cluster);
-        }
-        return runs.get(0);
+    public static Optional<RunSummary> findLatest(ConvoyClient convoy, String cluster) {
+        return convoy.getItems("/runs?limit=1&cluster=" + UrlText.of(cluster), RunSummary.class).stream()
+                .findFirst();
     }
 
-    /** The run of this id, or the newest one of the cluster of this name. */
-    public static JsonNode find(ConvoyClient convoy, String idOrCluster) {
-        return convoy.get("/runs/"
-                + (isId(idOrCluster)
-                        ? idOrCluster
-                        : latest(convoy, idOrCluster).path("id").asText()));
+    /** Reads the run with this id, or the latest run of the cluster with this name. */
+    public static RunDetail find(ConvoyClient convoy, String idOrCluster) {
+        String id = isId(idOrCluster)
+                ? idOrCluster
+                : findLatest(convoy, idOrCluster)
+                        .orElseThrow(() -> new IllegalStateException("Cluster " + idOrCluster
+                                + " has no run: approve its plan and start its wave, or see ./convoy explain "
+                                + idOrCluster))
+                        .id();
+        return convoy.get("/runs/" + id, RunDetail.class);
     }
 
-    /** The run that comes after the one of this id, once it has begun. */
-    public static JsonNode after(ConvoyClient convoy, String cluster, String before) {
-        String newest = "/runs?limit=1&cluster=" + UrlText.of(cluster);
-        JsonNode run = convoy.get(newest).path("items").path(0);
-        while (run.isMissingNode() || run.path("id").asText().equals(before)) {
-            Patience.pause(EVERY);
-            run = convoy.get(newest).path("items").path(0);
+    /** Waits until the cluster has a run other than {@code previous}, and returns that run. */
+    public static RunSummary awaitNextRun(ConvoyClient convoy, String cluster, Optional<RunSummary> previous) {
+        Optional<RunSummary> run = findLatest(convoy, cluster);
+        while (run.isEmpty() || run.map(RunSummary::id).equals(previous.map(RunSummary::id))) {
+            Patience.pause(POLL_INTERVAL);
+            run = findLatest(convoy, cluster);
         }
-        return run;
+        return run.get();
     }
 
     public static boolean isId(String text) {
         return ID.matcher(text).matches();
     }
 
-    /** Whose run it is, its state and why. */
-    public static String words(JsonNode run) {
-        String reason = run.path("reason").asText();
-        return run.path("cluster").asText() + ": " + run.path("state").asText()
-                + (reason.isEmpty() ? "" : ", " + reason);
+    /** Describes the run's cluster, its state and the reason for that state. */
+    public static String describeState(RunSummary run) {
+        return run.cluster() + ": " + run.state() + (run.reason().isEmpty() ? "" : ", " + run.reason());
     }
 
-    public static boolean stands(JsonNode run) {
-        return STANDING.contains(run.path("state").asText());
+    /** Returns whether the run has ended, is paused or needs attention. */
+    public static boolean isStopped(RunDetail run) {
+        return STOPPED_STATES.contains(run.summary().state());
     }
 
-    /** Whether it has succeeded or is rolled back; an abandoned run leaves work to the operator. */
-    public static boolean ended(JsonNode run) {
-        return ENDED.contains(run.path("state").asText());
+    /** Returns whether the run has succeeded or is rolled back; an abandoned run leaves work to the operator. */
+    public static boolean isCompleted(RunDetail run) {
+        return COMPLETED_STATES.contains(run.summary().state());
     }
 
-    /** What is being worked at in each, with how far it has come, on one line. */
-    public static String steps(List<JsonNode> runs) {
+    /** Describes the current step of each run with its progress, on one line. */
+    public static String describeCurrentSteps(List<RunDetail> runs) {
         return runs.stream()
-                .flatMap(run -> current(run).stream()
-                        .map(step -> run.path("cluster").asText() + ": "
-                                + step.path("title").asText() + percent(step)))
+                .flatMap(run -> findCurrentStep(run).stream()
+                        .map(step -> run.summary().cluster() + ": " + step.title()
+                                + step.progress().map(RunView::describeProgress).orElse("")))
                 .collect(Collectors.joining("; "));
     }
 
-    private static String percent(JsonNode step) {
-        JsonNode fraction = step.at("/progress/fraction");
-        return fraction.isNumber()
-                ? ", " + Math.round(fraction.asDouble() * 100) + " %"
-                : step.at("/progress/detail").isTextual()
-                        ? " (" + step.at("/progress/detail").asText() + ")"
-                        : "";
+    private static String describeProgress(Progress progress) {
+        return progress.fraction().isPresent()
+                ? ", " + Math.round(progress.fraction().getAsDouble() * 100) + " %"
+                : " (" + progress.detail() + ")";
     }
 
-    /** Whether the step waits for the operator to confirm what Convoy cannot observe. */
-    public static boolean awaitsConfirmation(JsonNode step) {
-        return step.at("/progress/request/need").asText().equals("CONFIRMATION");
+    /** Returns whether the step waits for the operator to confirm what Convoy cannot observe. */
+    public static boolean awaitsConfirmation(StepView step) {
+        return step.progress()
+                .flatMap(Progress::request)
+                .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
+                .isPresent();
     }
 
-    /** The step that is being worked at, in either direction. */
-    public static Optional<JsonNode> current(JsonNode run) {
-        return StreamSupport.stream(run.path("steps").spliterator(), false)
-                .filter(step -> Set.of("UNDER_WAY", "UNDOING", "FAILED")
-                        .contains(step.path("status").asText()))
+    /** Returns the kind of the step, or that of its undo step while the step is being undone. */
+    public static String findActiveKind(StepView step) {
+        return step.status().equals("UNDOING") ? step.undo().orElse("") : step.kind();
+    }
+
+    /** Finds the step that the run is executing or undoing. */
+    public static Optional<StepView> findCurrentStep(RunDetail run) {
+        return run.steps().stream()
+                .filter(step -> CURRENT_STEP_STATUSES.contains(step.status()))
                 .reduce((first, second) -> second);
     }
 }

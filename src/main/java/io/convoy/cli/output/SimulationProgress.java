@@ -1,7 +1,7 @@
 package io.convoy.cli.output;
 
-import com.fasterxml.jackson.databind.node.DoubleNode;
 import java.io.PrintWriter;
+import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A bar that grows while programs are simulated, where a person looks on. */
@@ -27,8 +27,7 @@ public final class SimulationProgress {
     }
 
     private synchronized void draw(int now) {
-        out.print(
-                "\r" + ProgressBoard.bar(DoubleNode.valueOf((double) now / all)) + "  " + all + " simulated programs");
+        out.print("\r" + ProgressBoard.bar(OptionalDouble.of((double) now / all)) + "  " + all + " simulated programs");
         out.flush();
     }
 

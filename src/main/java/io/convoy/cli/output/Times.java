@@ -1,6 +1,7 @@
 package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.program.HoldView;
 import io.convoy.base.DurationWords;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -21,6 +22,10 @@ public final class Times {
         return text(instant, MINUTE::format);
     }
 
+    public static String minute(Instant instant) {
+        return MINUTE.format(instant);
+    }
+
     /** To the second; empty where there is none. */
     public static String second(JsonNode instant) {
         return text(instant, DurationWords::moment);
@@ -28,5 +33,10 @@ public final class Times {
 
     private static String text(JsonNode instant, Function<Instant, String> form) {
         return instant.isTextual() ? form.apply(Instant.parse(instant.asText())) : "";
+    }
+
+    /** Describes when or how a hold ends. */
+    public static String describeEnd(HoldView hold) {
+        return "until " + hold.until().map(Times::minute).orElse("./convoy release " + hold.scope());
     }
 }

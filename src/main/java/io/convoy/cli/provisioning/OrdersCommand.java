@@ -1,6 +1,8 @@
 package io.convoy.cli.provisioning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.plans.OrderBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.Pages;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -63,7 +65,7 @@ public final class OrdersCommand implements Callable<Integer> {
     public Integer call() {
         JsonNode orders = Pages.all(session.convoy(), "/clusters/" + UrlText.of(cluster) + "/orders");
         session.list(orders, COLUMNS);
-        if (orders.path(0).path("blocked").asBoolean()) {
+        if (Answers.readAll(orders, OrderBody.class).stream().anyMatch(OrderBody::blocked)) {
             session.err()
                     .println("The plan of " + cluster + " is blocked, so these orders may be incomplete"
                             + (directory == null ? "" : " and were not written") + ": ./convoy plan " + cluster
@@ -84,8 +86,8 @@ public final class OrdersCommand implements Callable<Integer> {
                     "The orders of " + cluster + " cannot be written to " + target + ": " + e, e);
         }
         Set<String> secrets = new TreeSet<>();
-        orders.forEach(
-                order -> order.path("secrets").forEach(reference -> secrets.add("${" + reference.asText() + "}")));
+        Answers.readAll(orders, OrderBody.class)
+                .forEach(item -> item.order().secrets().forEach(reference -> secrets.add("${" + reference + "}")));
         if (!secrets.isEmpty()) {
             session.err().println("Replace these references when you install the files: " + String.join(", ", secrets));
         }

@@ -1,11 +1,12 @@
 package io.convoy.cli.steering;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunSummary;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.RunView;
 import io.convoy.cli.output.Session;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,17 +37,13 @@ final class ChoiceCommands {
             mixinStandardHelpOptions = true)
     static int retry(@Mixin MeantRun run, @Mixin Session session) {
         ConvoyClient convoy = session.convoy();
-        JsonNode runs =
-                convoy.get("/runs?limit=1&cluster=" + UrlText.of(run.run)).path("items");
-        if (RunView.isId(run.run) || runs.path(0).path("state").asText().equals("NEEDS_ATTENTION")) {
+        Optional<RunSummary> latest = RunView.findLatest(convoy, run.run);
+        if (RunView.isId(run.run) || latest.map(RunSummary::state).equals(Optional.of("NEEDS_ATTENTION"))) {
             return run.ask(session, "retry", "tries its step again", "SUCCEEDED");
         }
         convoy.post("/clusters/" + UrlText.of(run.run) + "/retry", Map.of());
         if (run.wait) {
-            return run.follow(
-                    session,
-                    RunView.after(convoy, run.run, runs.path(0).path("id").asText()),
-                    "SUCCEEDED");
+            return run.follow(session, RunView.awaitNextRun(convoy, run.run, latest), "SUCCEEDED");
         }
         session.did(
                 run.run,

@@ -1,6 +1,9 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.status.ClusterStatusBody;
+import io.convoy.api.status.SchemaFreezeBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
@@ -43,22 +46,23 @@ final class FreezeCommands {
                     String until,
             @Mixin Session session) {
         Instant end = Until.parse(until, Clock.systemUTC().instant());
-        JsonNode freeze = session.convoy()
+        JsonNode answer = session.convoy()
                 .put(path(cluster) + "/schema-freeze", Map.of("reason", reason, "until", end.toString()));
+        SchemaFreezeBody freeze = Answers.read(answer, SchemaFreezeBody.class);
         session.show(
-                freeze,
+                answer,
                 COLUMNS,
                 List.of(
-                        "Frozen: the schema of " + cluster + ", until " + Times.minute(freeze.path("until")),
+                        "Frozen: the schema of " + cluster + ", until " + Times.minute(freeze.until()),
                         describeEnforcement(freeze)));
         return 0;
     }
 
-    private static String describeEnforcement(JsonNode freeze) {
-        if (freeze.path("enforcedAt").isTextual()) {
+    private static String describeEnforcement(SchemaFreezeBody freeze) {
+        if (freeze.enforcedAt() != null) {
             return "No permit is open, and every node refuses drops and truncations.";
         }
-        int permits = freeze.path("openPermits").asInt();
+        int permits = freeze.openPermits();
         return permits > 0
                 ? Counted.of(permits, "permit is", "permits are")
                         + " still open. Repeat this command until none is, then start your work."
@@ -71,14 +75,13 @@ final class FreezeCommands {
             @Mixin Session session) {
         ConvoyClient convoy = session.convoy();
         convoy.delete(path(cluster) + "/schema-freeze");
-        JsonNode changes = convoy.get(path(cluster) + "/status").path("schemaChanges");
+        ClusterStatusBody.SchemaChanges changes =
+                convoy.get(path(cluster) + "/status", ClusterStatusBody.class).schemaChanges();
         session.did(
                 cluster,
                 "unfrozen",
                 "Unfrozen: " + cluster + ". Schema changes are "
-                        + (changes.path("allowed").asBoolean()
-                                ? "allowed"
-                                : "still not allowed: " + changes.path("reason").asText()));
+                        + (changes.allowed() ? "allowed" : "still not allowed: " + changes.reason()));
         return 0;
     }
 

@@ -1,6 +1,8 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.program.HoldView;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
@@ -11,7 +13,6 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,26 +48,21 @@ final class HoldCommands {
             order.put("until", Until.parse(until, Clock.systemUTC().instant()).toString());
         }
         JsonNode held = session.convoy().put(path(scope) + (allowEmpty ? "?allowEmpty=true" : ""), order);
-        session.show(held, Listing.HOLDS.columns(), List.of(words(held)));
+        session.show(held, Listing.HOLDS.columns(), List.of(words(Answers.read(held, HoldView.class))));
         return 0;
     }
 
-    private static String words(JsonNode held) {
-        String scope = held.path("scope").asText();
-        String until = held.path("until").isTextual()
-                ? "until " + Times.minute(held.path("until"))
-                : "until ./convoy release " + scope;
-        int clusters = held.path("clusters").asInt();
-        return "Held: " + scope + ", " + Counted.of(clusters, "cluster") + ", " + until;
+    private static String words(HoldView hold) {
+        return "Held: " + hold.scope() + ", " + Counted.of(hold.clusters(), "cluster") + ", "
+                + Times.describeEnd(hold);
     }
 
     @Command(name = "release", description = "End a hold.", mixinStandardHelpOptions = true)
     static int release(@Parameters(paramLabel = "SCOPE", description = SCOPE) String scope, @Mixin Session session) {
         ConvoyClient convoy = session.convoy();
         String named = named(scope);
-        List<String> standing = StreamSupport.stream(
-                        convoy.get("/holds").path("items").spliterator(), false)
-                .map(hold -> hold.path("scope").asText())
+        List<String> standing = convoy.getItems("/holds", HoldView.class).stream()
+                .map(HoldView::scope)
                 .toList();
         convoy.delete(path(scope));
         boolean stood = standing.stream().anyMatch(named::equalsIgnoreCase);

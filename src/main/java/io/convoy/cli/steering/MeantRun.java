@@ -1,6 +1,9 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.RunSummary;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.RunFollower;
@@ -26,7 +29,7 @@ final class MeantRun {
     @Option(names = "--wait", description = "Follow it until it ends or needs attention.")
     boolean wait;
 
-    JsonNode find(ConvoyClient convoy) {
+    RunDetail find(ConvoyClient convoy) {
         return RunView.find(convoy, run);
     }
 
@@ -37,25 +40,24 @@ final class MeantRun {
      */
     int ask(Session session, String act, String words, String end) {
         ConvoyClient convoy = session.convoy();
-        JsonNode found = find(convoy);
-        String id = found.path("id").asText();
+        String id = find(convoy).summary().id();
         JsonNode answer = convoy.post("/runs/" + id + "/" + act, Map.of());
         return told(session, answer, words, end);
     }
 
     /** Says what was asked for, or follows the run to its end. */
     int told(Session session, JsonNode answer, String words, String end) {
-        String cluster = answer.path("cluster").asText();
+        RunSummary summary = Answers.read(answer, RunSummary.class);
+        String cluster = summary.cluster();
         if (!wait) {
             session.show(
                     answer, COLUMNS, List.of(cluster + " " + words + "; ./convoy watch " + cluster + " follows it"));
             return 0;
         }
-        return follow(session, answer, end);
+        return follow(session, summary, end);
     }
 
-    int follow(Session session, JsonNode begun, String end) {
-        JsonNode stands = RunFollower.follow(session, begun.path("id").asText());
-        return stands.path("state").asText().equals(end) ? 0 : 1;
+    int follow(Session session, RunSummary summary, String end) {
+        return RunFollower.follow(session, summary.id()).equals(end) ? 0 : 1;
     }
 }

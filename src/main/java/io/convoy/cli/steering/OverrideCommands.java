@@ -1,6 +1,8 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Session;
@@ -73,23 +75,26 @@ final class OverrideCommands {
             @Option(names = "--reason", required = true, description = REASON) String reason,
             @Mixin Session session) {
         JsonNode answer = post(session, run, "abandon", Map.of("reason", reason));
+        RunDetail abandoned = Answers.read(answer, RunDetail.class);
         List<String> lines =
-                new ArrayList<>(List.of("The run of " + answer.path("cluster").asText() + " is abandoned. It leaves:"));
-        answer.path("left")
-                .forEach(leftover -> lines.add("  " + leftover.path("text").asText()));
+                new ArrayList<>(List.of("The run of " + abandoned.summary().cluster() + " is abandoned. It leaves:"));
+        abandoned.left().forEach(leftover -> lines.add("  " + leftover.text()));
         session.show(answer, MeantRun.COLUMNS, lines);
         return 0;
     }
 
     private static JsonNode post(Session session, MeantRun run, String action, Map<String, ?> body) {
         ConvoyClient convoy = session.convoy();
-        return convoy.post("/runs/" + run.find(convoy).path("id").asText() + "/" + action, body);
+        return convoy.post("/runs/" + run.find(convoy).summary().id() + "/" + action, body);
     }
 
     /** The state for which {@code --wait} exits with 0. */
-    private static String findEnd(JsonNode run) {
-        boolean isRollingBack = run.findValuesAsText("direction").contains("BACK")
-                || run.path("state").asText().equals("ROLLING_BACK");
+    private static String findEnd(JsonNode answer) {
+        RunDetail run = Answers.read(answer, RunDetail.class);
+        boolean isRollingBack = run.summary().state().equals("ROLLING_BACK")
+                || run.steps().stream()
+                        .flatMap(step -> step.attempts().stream())
+                        .anyMatch(attempt -> attempt.direction().equals("BACK"));
         return isRollingBack ? "ROLLED_BACK" : "SUCCEEDED";
     }
 }

@@ -1,6 +1,8 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.StepView;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.RunView;
@@ -8,7 +10,6 @@ import io.convoy.cli.output.Session;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,37 +65,32 @@ final class RunCommands {
                     String comment,
             @Mixin Session session) {
         ConvoyClient convoy = session.convoy();
-        JsonNode found = run.find(convoy);
+        RunDetail found = run.find(convoy);
         String answered = step.isEmpty() ? asking(found) : step;
-        String path = "/runs/" + found.path("id").asText() + "/steps/" + UrlText.of(answered) + "/confirmation";
+        String path = "/runs/" + found.summary().id() + "/steps/" + UrlText.of(answered) + "/confirmation";
         JsonNode answer = convoy.post(path, Map.of("comment", comment));
         return run.told(session, answer, "has its answer to " + answered, "SUCCEEDED");
     }
 
-    private static String asking(JsonNode run) {
-        String cluster = run.path("cluster").asText();
-        JsonNode step = RunView.current(run)
-                .filter(current -> ASKING.contains(
-                                current.path(current.path("status").asText().equals("UNDOING") ? "undo" : "kind")
-                                        .asText())
-                        || RunView.awaitsConfirmation(current))
+    private static String asking(RunDetail run) {
+        StepView step = RunView.findCurrentStep(run)
+                .filter(current ->
+                        ASKING.contains(RunView.findActiveKind(current)) || RunView.awaitsConfirmation(current))
                 .orElseThrow(() -> new IllegalStateException(
-                        RunView.words(run) + ": no step waits for an answer now." + " " + later(run)));
-        String id = step.path("id").asText();
-        if (step.path("kind").asText().equals(NO_RETURN)) {
+                        RunView.describeState(run.summary()) + ": no step waits for an answer now. " + later(run)));
+        if (step.kind().equals(NO_RETURN)) {
             throw new IllegalStateException(
-                    "No rollback is possible after this step. To say yes, name it: ./convoy answer " + cluster + " "
-                            + id);
+                    "No rollback is possible after this step. To say yes, name it: ./convoy answer "
+                            + run.summary().cluster() + " " + step.id());
         }
-        return id;
+        return step.id();
     }
 
     /** Gates that are still to come can be answered in advance. */
-    private static String later(JsonNode run) {
-        String steps = StreamSupport.stream(run.path("steps").spliterator(), false)
-                .filter(step -> ASKING.contains(step.path("kind").asText()))
-                .filter(step -> step.path("status").asText().equals("PENDING"))
-                .map(step -> step.path("id").asText())
+    private static String later(RunDetail run) {
+        String steps = run.steps().stream()
+                .filter(step -> ASKING.contains(step.kind()) && step.status().equals("PENDING"))
+                .map(StepView::id)
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()
                 ? "No later step will wait for one."

@@ -1,9 +1,12 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.program.AgendaBody;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
+import io.convoy.wave.today.Standings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,24 +36,22 @@ final class TodayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode today = session.convoy().get("/today");
-        JsonNode clusters = today.path("standings");
-        session.say(List.of(clusters.path("moved").asText() + " of "
-                + clusters.path("clusters").asText() + " clusters have moved, "
-                + clusters.path("moving").asText() + " are moving, "
-                + clusters.path("trouble").asText() + " in trouble, "
-                + clusters.path("waiting").asText() + " waiting"));
-        session.list(today.path("items"), COLUMNS);
-        today.path("items").forEach(item -> session.say(instructions(item)));
+        JsonNode answer = session.convoy().get("/today");
+        AgendaBody agenda = Answers.read(answer, AgendaBody.class);
+        Standings counts = agenda.standings();
+        session.say(List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
+                + " are moving, " + counts.trouble() + " in trouble, " + counts.waiting() + " waiting"));
+        session.list(answer.path("items"), COLUMNS);
+        agenda.items().forEach(item -> session.say(instructions(item)));
         return 0;
     }
 
     /** Instructions stand below the table, where no column wraps them. */
-    private static List<String> instructions(JsonNode item) {
+    private static List<String> instructions(AgendaBody.Item item) {
         List<String> lines = new ArrayList<>();
-        item.path("instructions").forEach(instruction -> lines.add("  - " + instruction.asText()));
+        item.instructions().forEach(instruction -> lines.add("  - " + instruction));
         if (!lines.isEmpty()) {
-            lines.addAll(0, List.of("", item.path("act").asText() + ":"));
+            lines.addAll(0, List.of("", item.act() + ":"));
         }
         return lines;
     }

@@ -1,6 +1,7 @@
 package io.convoy.cli.steering;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
 import io.convoy.cli.client.UrlText;
@@ -9,13 +10,15 @@ import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
 import io.convoy.cli.output.Watching;
+import io.convoy.program.decide.WaveState;
+import io.convoy.wave.people.ProgramProgress.WaveSummary;
+import io.convoy.wave.people.WaveCounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,19 +88,22 @@ final class WaveCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Name the wave: ./convoy wave list shows them");
         }
         convoy.post(path + "/" + act, Map.of());
-        JsonNode wave = summary(convoy);
-        while (wait && isUnderWay(wave)) {
+        while (true) {
+            JsonNode answer = summary(convoy);
+            WaveSummary wave = Answers.read(answer, WaveSummary.class);
+            if (!wait || !isUnderWay(wave)) {
+                session.show(answer, Listing.WAVES.columns(), words(wave).toList());
+                return !wait || hasMoved(wave.counts()) ? 0 : 1;
+            }
             Patience.pause(EVERY);
-            wave = summary(convoy);
         }
-        session.show(wave, Listing.WAVES.columns(), words(wave).toList());
-        return !wait || hasMoved(wave) ? 0 : 1;
     }
 
     private JsonNode summary(ConvoyClient convoy) {
-        return StreamSupport.stream(
-                        convoy.get(Listing.WAVES.path()).path("items").spliterator(), false)
-                .filter(wave -> wave.path("name").asText().equals(name))
+        return convoy.get(Listing.WAVES.path())
+                .path("items")
+                .valueStream()
+                .filter(wave -> Answers.read(wave, WaveSummary.class).name().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new IllegalStateException("Wave " + name + " was removed from the program meanwhile"));
@@ -111,35 +117,26 @@ final class WaveCommand implements Callable<Integer> {
         }
     }
 
-    private static boolean isUnderWay(JsonNode wave) {
-        JsonNode counts = wave.path("counts");
-        return counts.path("moving").asInt() > counts.path("needAttention").asInt()
-                || (wave.path("state").asText().equals("STARTED")
-                        && counts.path("notStarted").asInt()
-                                > counts.path("notApproved").asInt());
+    private static boolean isUnderWay(WaveSummary wave) {
+        WaveCounts counts = wave.counts();
+        return counts.moving() > counts.needAttention()
+                || (wave.state() == WaveState.STARTED && counts.notStarted() > counts.notApproved());
     }
 
-    private static boolean hasMoved(JsonNode wave) {
-        JsonNode counts = wave.path("counts");
-        return counts.path("succeeded").asInt() + counts.path("skipped").asInt()
-                == counts.path("clusters").asInt();
+    private static boolean hasMoved(WaveCounts counts) {
+        return counts.succeeded() + counts.skipped() == counts.clusters();
     }
 
-    private static Stream<String> words(JsonNode wave) {
-        JsonNode counts = wave.path("counts");
-        String name = wave.path("name").asText();
+    private static Stream<String> words(WaveSummary wave) {
+        WaveCounts counts = wave.counts();
         String state = String.format(
                 "Wave %s is %s: of %s clusters %s have moved, %s are moving, %s have not started",
-                name,
-                wave.path("state").asText(),
-                counts.path("clusters").asText(),
-                counts.path("succeeded").asText(),
-                counts.path("moving").asText(),
-                counts.path("notStarted").asText());
-        return wave.path("missing").isTextual()
-                ? Stream.of(
-                        state,
-                        wave.path("missing").asText() + ": ./convoy wave list " + name + " shows what each waits for")
-                : Stream.of(state);
+                wave.name(), wave.state(), counts.clusters(), counts.succeeded(), counts.moving(), counts.notStarted());
+        return Stream.concat(
+                Stream.of(state),
+                wave
+                        .missing()
+                        .map(missing -> missing + ": ./convoy wave list " + wave.name() + " shows what each waits for")
+                        .stream());
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param notApproved those of {@code notStarted} whose plan nobody has approved
  * @param needAttention those of {@code moving} that cannot go on by themselves
  */
-record WaveCounts(
+public record WaveCounts(
         long clusters,
         long notStarted,
         long notApproved,

@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.output.ProgressBoard;
 import io.convoy.provision.NodeSwapPlanner;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -178,7 +180,7 @@ class ManualProvisioningTest {
             }
             StringWriter watched = new StringWriter();
             new ProgressBoard(new PrintWriter(watched))
-                    .show(get("/api/v1/runs/" + id).as(JsonNode.class));
+                    .show(List.of(Answers.read(get("/api/v1/runs/" + id).as(JsonNode.class), RunDetail.class)));
             assertThat(watched.toString()).contains(phrases);
         });
     }

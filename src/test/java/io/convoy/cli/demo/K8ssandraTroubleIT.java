@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.cli.output.RunView;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.kubernetes.KubernetesApi;
 import io.convoy.lab.kubernetes.KubernetesCluster;
@@ -111,7 +110,8 @@ class K8ssandraTroubleIT {
                 .pollInterval(Duration.ofSeconds(2))
                 .until(
                         () -> rig.convoy().client().get("/runs/" + run),
-                        seen -> !RunView.stands(seen) && seen.toString().contains("(context new) does not answer"));
+                        seen -> !TestConvoy.isStopped(seen)
+                                && seen.toString().contains("(context new) does not answer"));
         cluster.start();
     }
 
@@ -125,7 +125,7 @@ class K8ssandraTroubleIT {
             assertThat(rig.oldOperators()).containsOnly(0);
             assertThat(ShopRig.PLACE.serverLog()).content().contains("is moving, and is paused again");
         });
-        if (RunView.stands(rig.convoy().client().get("/runs/" + run))) {
+        if (TestConvoy.isStopped(rig.convoy().client().get("/runs/" + run))) {
             rig.convoy().client().post("/runs/" + run + "/retry", Map.of());
         }
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.api.runs.RunDetail;
 import io.convoy.base.ByteSize;
 import io.convoy.cli.output.RunView;
 import io.convoy.lab.cassandraclients.DataLoader;
@@ -97,12 +98,12 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
 
     private void follow(boolean rollBack, String state) {
         DemoRun run = new DemoRun(convoy.client(), DemoShop.CLUSTER.value(), users, rollBack);
-        JsonNode end = await().atMost(LONGEST)
+        RunDetail end = await().atMost(LONGEST)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> run.look(false), seen -> seen.filter(RunView::stands)
+                .until(() -> run.look(false), seen -> seen.filter(RunView::isStopped)
                         .isPresent())
                 .orElseThrow();
-        assertThat(end.path("state").asText()).as(end.path("reason").asText()).isEqualTo(state);
+        assertThat(end.summary().state()).as(end.summary().reason()).isEqualTo(state);
     }
 
     /** The replicas of each. */

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.audit.AuditVerificationBody;
+import io.convoy.api.runs.RunDetail;
 import io.convoy.base.ClusterName;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerdict;
 import io.convoy.cli.output.RunView;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -97,7 +101,7 @@ final class TestConvoy implements AutoCloseable {
 
     /** The run when a step of that kind is being worked at as wished. */
     JsonNode awaitStep(String run, String kind, Predicate<JsonNode> wish) {
-        return awaitRun(run, seen -> RunView.current(seen)
+        return awaitRun(run, seen -> findCurrentStep(seen)
                 .filter(step -> isOf(kind, step))
                 .filter(wish)
                 .isPresent());
@@ -134,7 +138,7 @@ final class TestConvoy implements AutoCloseable {
 
     /** The run when it stands still. */
     JsonNode awaitEnd(String run) {
-        return awaitRun(run, RunView::stands);
+        return awaitRun(run, TestConvoy::isStopped);
     }
 
     /**
@@ -146,8 +150,8 @@ final class TestConvoy implements AutoCloseable {
     Set<String> finishKilledInEachPhase(String run, Map<String, Runnable> people) {
         Set<String> killed = new LinkedHashSet<>();
         JsonNode at = awaitStepAfter(run, "");
-        while (!RunView.stands(at)) {
-            JsonNode step = RunView.current(at).orElseThrow();
+        while (!isStopped(at)) {
+            JsonNode step = findCurrentStep(at).orElseThrow();
             String id = step.path("id").asText();
             if (killed.add(step.path("phase").asText())) {
                 kill();
@@ -167,8 +171,8 @@ final class TestConvoy implements AutoCloseable {
     private JsonNode awaitStepAfter(String run, String id) {
         return awaitRun(
                 run,
-                seen -> RunView.stands(seen)
-                        || RunView.current(seen)
+                seen -> isStopped(seen)
+                        || findCurrentStep(seen)
                                 .filter(step -> !step.path("id").asText().equals(id))
                                 .isPresent());
     }
@@ -183,7 +187,7 @@ final class TestConvoy implements AutoCloseable {
     /** One that needs a person never gets anywhere by itself: the test ends with its reason, at once. */
     private static JsonNode needingNobody(JsonNode run) {
         if (run.path("state").asText().equals("NEEDS_ATTENTION")) {
-            String step = RunView.current(run).map(JsonNode::toPrettyString).orElse("");
+            String step = findCurrentStep(run).map(JsonNode::toPrettyString).orElse("");
             throw new AssertionError(
                     "The run needs attention: " + run.path("reason").asText() + System.lineSeparator() + step);
         }
@@ -191,7 +195,7 @@ final class TestConvoy implements AutoCloseable {
     }
 
     void confirm(String run, JsonNode at) {
-        String step = RunView.current(at).orElseThrow().path("id").asText();
+        String step = findCurrentStep(at).orElseThrow().path("id").asText();
         client().post("/runs/" + run + "/steps/" + step + "/confirmation", Map.of("comment", "yes"));
     }
 
@@ -208,7 +212,7 @@ final class TestConvoy implements AutoCloseable {
     }
 
     boolean auditIsIntact() {
-        JsonNode verdict = client().get("/audit/verification");
+        AuditVerificationBody verdict = client().get("/audit/verification", AuditVerificationBody.class);
         assertThat(AuditVerdict.lines(verdict))
                 .filteredOn(line -> line.startsWith("  "))
                 .isEmpty();
@@ -231,5 +235,15 @@ final class TestConvoy implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+    }
+
+    static boolean isStopped(JsonNode run) {
+        return RunView.isStopped(Answers.read(run, RunDetail.class));
+    }
+
+    private static Optional<JsonNode> findCurrentStep(JsonNode run) {
+        RunDetail detail = Answers.read(run, RunDetail.class);
+        return RunView.findCurrentStep(detail)
+                .map(step -> run.path("steps").get(detail.steps().indexOf(step)));
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.api.runs.RunDetail;
+import io.convoy.api.runs.RunSummary;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.output.RunView;
@@ -128,7 +130,7 @@ class TwoDatacentersIT {
         convoy.approve(plan);
         convoy.startWave("there-and-back");
         convoy.run(1);
-        assertThat(followed(true).path("state").asText()).isEqualTo("ROLLED_BACK");
+        assertThat(followed(true).state()).isEqualTo("ROLLED_BACK");
         assertThat(SourceFacts.changed(plan, plan()))
                 .as("Cassandra's own keyspaces stay counted per datacenter")
                 .hasSize(2)
@@ -137,7 +139,7 @@ class TwoDatacentersIT {
         convoy.approve(plan());
         convoy.startWave("for-good");
         convoy.run(2);
-        assertThat(followed(false).path("state").asText()).isEqualTo("SUCCEEDED");
+        assertThat(followed(false).state()).isEqualTo("SUCCEEDED");
 
         // Its clients wrote to the west only; everything has to be in the east as well.
         clientsAfter = LabAccounts.application(NEW.subList(1, 2), "east2");
@@ -154,13 +156,14 @@ class TwoDatacentersIT {
         return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
     }
 
-    private JsonNode followed(boolean rollBack) {
+    private RunSummary followed(boolean rollBack) {
         DemoRun run = new DemoRun(convoy.client(), CLUSTER.value(), users, rollBack);
         return await().atMost(LONGEST)
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> run.look(false), seen -> seen.filter(RunView::stands)
+                .until(() -> run.look(false), seen -> seen.filter(RunView::isStopped)
                         .isPresent())
-                .filter(RunView::ended)
+                .filter(RunView::isCompleted)
+                .map(RunDetail::summary)
                 .orElseThrow();
     }
 }

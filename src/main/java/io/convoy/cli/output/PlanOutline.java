@@ -1,0 +1,45 @@
+package io.convoy.cli.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.base.DurationWords;
+import io.convoy.cli.client.Answers;
+import io.convoy.inventory.model.Counted;
+import io.convoy.plan.model.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The parts of a plan document that commands summarise. It omits the steps' actions, whose kinds depend on the server's version. */
+public record PlanOutline(String fleet, List<Finding> findings, List<StepOutline> steps) {
+
+    public record StepOutline(String phase, Optional<Duration> expected) {}
+
+    /** Reads the plan of an answer that contains one revision. */
+    public static PlanOutline of(JsonNode revision) {
+        return Answers.read(revision.path("plan"), PlanOutline.class);
+    }
+
+    /** Describes each finding that prevents the approval, with its remedy. */
+    public List<String> describeBlockers() {
+        return describeFindings(Finding.Severity.BLOCKER, "BLOCKED");
+    }
+
+    /** Describes each risk that a reviewer accepts by approving the plan. */
+    public List<String> describeWarnings() {
+        return describeFindings(Finding.Severity.WARNING, "Warning");
+    }
+
+    private List<String> describeFindings(Finding.Severity severity, String label) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == severity)
+                .map(finding -> label + ": " + finding.subject() + ": " + finding.message() + " " + finding.remedy())
+                .toList();
+    }
+
+    /** Describes the number of steps and their expected total duration. */
+    public String describeLength() {
+        Duration total =
+                steps.stream().flatMap(step -> step.expected().stream()).reduce(Duration.ZERO, Duration::plus);
+        return Counted.of(steps.size(), "step") + ", about " + DurationWords.of(total);
+    }
+}
