@@ -1,5 +1,6 @@
 package io.convoy.cli.commands;
 
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.NodeStatusBody;
 import io.convoy.audit.Unreadable;

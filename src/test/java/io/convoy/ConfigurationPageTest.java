@@ -1,0 +1,61 @@
+package io.convoy;
+
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.Map;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Path;
+
+/** Keeps {@code docs/configuration.md} equal to the code. {@code -Dconvoy.samples.write} regenerates its table of settings. */
+class ConfigurationPageTest {
+
+    private static final Path PAGE = Path.of("docs/configuration.md");
+    private static final String TABLE_START = "## Settings\n\n| setting | default | meaning |\n|---|---|---|\n";
+
+    /** Matches a setting with its default in a {@code @Scheduled} or {@code @ConfigProperty} annotation. */
+    private static final Pattern UNMAPPED_SETTING =
+            Pattern.compile("(?:\"\\{|name = \")(convoy\\.[a-z.-]+)(?::|\", defaultValue = \")([^}\"]*)");
+
+    @Test
+    void theTableOfSettingsIsGeneratedFromTheMappings() throws IOException {
+        String rows = SettingsReference.renderRows(readSources().entrySet().stream()
+                .filter(source -> source.getValue().contains("\n@ConfigMapping"))
+                .map(Map.Entry::getKey)
+                .toList());
+        String page = Files.readString(PAGE);
+        String expected = page.substring(0, page.indexOf(TABLE_START)) + TABLE_START + rows;
+        if (Boolean.getBoolean("convoy.samples.write")) {
+            Files.writeString(PAGE, expected);
+        }
+
+        assertThat(PAGE).content(StandardCharsets.UTF_8).isEqualTo(expected);
+    }
+
+    @Test
+    void everyOtherSettingIsListedWithItsDefault() throws IOException {
+        List<String> rows = readSources().values().stream()
+                .flatMap(source -> UNMAPPED_SETTING.matcher(source).results())
+                // CONVOY_HOME stands for this one, and the page lists it among the variables.
+                .filter(setting -> !setting.group(1).equals("convoy.home"))
+                .map(setting -> "| `" + setting.group(1) + "` | `" + setting.group(2) + "` |")
+                .toList();
+
+        assertThat(PAGE).content(StandardCharsets.UTF_8).contains(rows);
+    }
+
+    private static Map<Path, String> readSources() throws IOException {
+        Map<Path, String> sources = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                sources.put(file, Files.readString(file));
+            }
+        }
+        return sources;
+    }
+}
