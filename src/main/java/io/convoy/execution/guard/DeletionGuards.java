@@ -21,6 +21,7 @@ public class DeletionGuards {
 
     public DeletionGuards(@All List<DeletionGuard> guards) {
         // The container's order is undefined, and an override depends on which guard objects first.
+        // Renaming a guard changes this order: hints must be delivered before replicas are compared.
         this.guards = guards.stream()
                 .sorted(Comparator.comparing(guard -> guard.getClass().getName()))
                 .toList();

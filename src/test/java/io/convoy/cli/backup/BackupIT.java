@@ -1,9 +1,11 @@
 package io.convoy.cli.backup;
 
+import io.convoy.api.audit.AuditVerificationBody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerdict;
 import io.convoy.cli.server.ConvoyHome;
@@ -94,7 +96,7 @@ class BackupIT {
         convoy.post(runPath("gated") + "/retry", Map.of());
         answerGateAndAwaitSuccess();
         JsonNode verdict = verifyAudit(restoredCheckpoints);
-        assertThat(AuditVerdict.isFine(verdict)).as("%s", verdict).isTrue();
+        assertThat(AuditVerdict.isFine(Answers.read(verdict, AuditVerificationBody.class))).as("%s", verdict).isTrue();
         assertThat(verifyAudit(List.of(laterCheckpoint)).path("intact").asBoolean())
                 .as("a checkpoint from after the backup shows what was lost")
                 .isFalse();
