@@ -60,6 +60,8 @@
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- The migrations of the default build often wait for servers, so they run side by side. They share no address and no directory. -->
     <it.forks>2</it.forks>
+    <!-- K8ssandra's real CRDs. Where the directory is missing, the tests use the lab's minimal ones. -->
+    <convoy.lab.crds>${project.basedir}/../shared/crds</convoy.lab.crds>
     <argLine/>
   </properties>
 
@@ -479,6 +481,7 @@
             <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>
             <convoy.archive>${project.build.directory}/${project.build.finalName}.tar.gz</convoy.archive>
             <convoy.version>${project.version}</convoy.version>
+            <convoy.lab.crds>${convoy.lab.crds}</convoy.lab.crds>
             <it.directory>${it.directory}</it.directory>
           </systemPropertyVariables>
           <reportsDirectory>${it.reports}</reportsDirectory>

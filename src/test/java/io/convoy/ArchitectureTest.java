@@ -169,7 +169,7 @@ class ArchitectureTest {
             Map.entry("eu.maveniverse..", Set.of("lab")),
             Map.entry("org.apache.kafka..", Set.of("kafka", "lab")),
             Map.entry("org.apache.zookeeper..", Set.of("kafka")),
-            Map.entry("io.fabric8..", Set.of("kubernetes")));
+            Map.entry("io.fabric8..", Set.of("kubernetes", "lab")));
 
     private static final JavaClasses CONVOY = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -6,9 +6,9 @@ import io.convoy.lab.files.Pause;
 import io.convoy.lab.kubernetes.KubernetesApi;
 import io.convoy.lab.kubernetes.KubernetesCluster;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.KubernetesRefusal;
 import io.convoy.lab.kubernetes.ResourceKind;
 import io.convoy.lab.nodes.Lab;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -59,7 +59,7 @@ final class OperatorLoop implements Runnable, AutoCloseable {
         while (!closed) {
             try {
                 lookAround();
-            } catch (UncheckedIOException | KubernetesRefusal e) {
+            } catch (UncheckedIOException | KubernetesClientException e) {
                 LOG.debugf(e, "The API server %s is away, or not ready yet", cluster.context());
             }
             Pause.millis(PAUSE_MILLIS);
@@ -91,7 +91,7 @@ final class OperatorLoop implements Runnable, AutoCloseable {
             KubernetesObject object = new KubernetesObject(json);
             try {
                 work.accept(object);
-            } catch (KubernetesRefusal | LabException | DriverException e) {
+            } catch (KubernetesClientException | LabException | DriverException e) {
                 // Somebody changed it meanwhile, or a node is not as far yet: the next look finds it anew.
                 LOG.infof("%s %s/%s: %s", kind.plural(), cluster.context(), object.name(), e.getMessage());
             }

@@ -6,36 +6,54 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
-/** The definitions of K8ssandra's own resources, as its charts install them. */
+/**
+ * Loads the definitions (CRDs) of K8ssandra's resources. They come from the directory that the system property {@code
+ * convoy.lab.crds} names, if it exists, and otherwise from the lab's minimal ones.
+ */
 final class CustomResources {
+
+    private static final YAMLMapper YAML = new YAMLMapper();
 
     private CustomResources() {}
 
     static List<ObjectNode> definitions() {
-        YAMLMapper yaml = new YAMLMapper();
-        List<ObjectNode> definitions = new ArrayList<>();
-        try (InputStream packed = CustomResources.class.getResourceAsStream("custom-resources.zip");
-                ZipInputStream files = new ZipInputStream(Objects.requireNonNull(packed))) {
-            for (ZipEntry file = files.getNextEntry(); file != null; file = files.getNextEntry()) {
-                if (file.getName().endsWith(".yaml")) {
-                    ObjectNode definition = (ObjectNode) yaml.readTree(files.readAllBytes());
-                    loosen(definition.path("spec"));
-                    definitions.add(definition);
-                }
-            }
-            return definitions;
+        String directory = System.getProperty("convoy.lab.crds", "");
+        try {
+            return !directory.isEmpty() && Files.isDirectory(Path.of(directory))
+                    ? readDirectory(Path.of(directory))
+                    : readBundled();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("The definitions of K8ssandra's resources cannot be read", e);
         }
     }
 
-    /** A configuration that may be an object as well as a text: K8ssandra's own installation loosens it too. */
+    private static List<ObjectNode> readBundled() throws IOException {
+        try (InputStream file =
+                Objects.requireNonNull(CustomResources.class.getResourceAsStream("custom-resources.yaml"))) {
+            return YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(file).readAll();
+        }
+    }
+
+    private static List<ObjectNode> readDirectory(Path directory) throws IOException {
+        List<ObjectNode> definitions = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.yaml")) {
+            for (Path file : files) {
+                ObjectNode definition = YAML.readValue(file.toFile(), ObjectNode.class);
+                loosen(definition.path("spec"));
+                definitions.add(definition);
+            }
+        }
+        return definitions;
+    }
+
+    /** Lets a raw configuration be an object as well as a string, as K8ssandra's own installation does. */
     private static void loosen(JsonNode node) {
         node.forEach(CustomResources::loosen);
         if (node instanceof ObjectNode schema

@@ -1,138 +1,158 @@
 package io.convoy.lab.kubernetes;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.convoy.lab.files.Pause;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One user's view of an API server, in plain HTTP and JSON: a witness that knows nothing of the client that Convoy uses. Paths are
- * those of {@link ResourceKind}.
+ * Reads and writes an API server's objects as JSON trees, through fabric8's client. {@link ResourceKind} builds the paths. Every
+ * failure is a {@link KubernetesClientException}.
  */
 public final class KubernetesApi {
 
-    private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final int NOT_FOUND = 404;
-    private static final int CONFLICT = 409;
+    private static final int CONNECTION_TIMEOUT_MILLIS = 5_000;
+    private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
+    private static final Pattern OBJECT_PATH =
+            Pattern.compile("(?:api|apis/(?<group>[^/]+))/(?<version>[^/]+)(?:/namespaces/(?<namespace>[^/]+))?"
+                    + "/(?<plural>[^/]+)/(?<name>[^/]+)(?:/(?<subresource>[^/]+))?");
 
-    private final HttpClient client;
     private final URI server;
-    private final String token;
+    private final Path certificate;
+    private final KubernetesClient client;
 
-    KubernetesApi(HttpClient client, URI server, String token) {
-        this.client = client;
+    KubernetesApi(URI server, Path certificate, String token) {
         this.server = server;
-        this.token = token;
+        this.certificate = certificate;
+        // An empty configuration keeps the user's own kubeconfig and proxy out of the lab.
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(server.toString())
+                .withCaCertFile(certificate.toString())
+                .withOauthToken(token)
+                .withConnectionTimeout(CONNECTION_TIMEOUT_MILLIS)
+                .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
+                // The callers poll, so they retry by themselves.
+                .withRequestRetryBackoffLimit(0)
+                // With HTTP/2 the server closes the connection of an unknown user before the response is read.
+                .withHttp2Disable(true)
+                .build();
+        this.client = new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    /** The same server for the holder of another token. */
+    /** Connects to the same server with another token. */
     public KubernetesApi as(String otherToken) {
-        return new KubernetesApi(client, server, otherToken);
+        return new KubernetesApi(server, certificate, otherToken);
     }
 
     public Optional<ObjectNode> get(String path) {
-        HttpResponse<String> answer = send(request(path).GET());
-        return answer.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(read(answer));
+        return Optional.ofNullable(client.raw("/" + path)).map(this::parse);
     }
 
     public List<ObjectNode> list(String path) {
         List<ObjectNode> items = new ArrayList<>();
-        read(send(request(path).GET())).path("items").forEach(item -> items.add((ObjectNode) item));
+        send("GET", path, null).path("items").forEach(item -> items.add((ObjectNode) item));
         return items;
     }
 
     public ObjectNode create(String path, JsonNode object) {
-        return read(send(json(path, "application/json").POST(BodyPublishers.ofString(object.toString()))));
+        return send("POST", path, object.toString());
     }
 
-    /** As {@link #create}, for an object that may be there already and is then left as it is. */
+    /** Creates the object, and leaves an existing one unchanged. */
     public void createIfAbsent(String path, JsonNode object) {
-        HttpResponse<String> answer =
-                send(json(path, "application/json").POST(BodyPublishers.ofString(object.toString())));
-        if (answer.statusCode() != CONFLICT) {
-            read(answer);
-        }
+        ignoreStatus(HttpURLConnection.HTTP_CONFLICT, () -> create(path, object));
     }
 
-    /** Merges into an object, or into its {@code …/status}; null deletes a field. */
+    /** Merges into an object or its {@code …/status}; null deletes a field. */
     public ObjectNode merge(String path, JsonNode change) {
-        return read(send(json(path, "application/merge-patch+json")
-                .method("PATCH", BodyPublishers.ofString(change.toString()))));
+        return patch(path, PatchContext.of(PatchType.JSON_MERGE), change);
     }
 
-    /** Puts an object, or its {@code …/status}, in the place of the one of the same resource version. */
+    /** Replaces an object or its {@code …/status}, provided that the resource version still matches. */
     public ObjectNode replace(String path, JsonNode object) {
-        return read(send(json(path, "application/json").PUT(BodyPublishers.ofString(object.toString()))));
+        return send("PUT", path, object.toString());
     }
 
-    /** Server-side apply, as {@code kubectl apply --server-side} does it. */
+    /** Applies the object as {@code kubectl apply --server-side --force-conflicts} does. */
     public ObjectNode apply(String path, String fieldManager, JsonNode object) {
-        return read(send(json(path + "?force=true&fieldManager=" + fieldManager, "application/apply-patch+yaml")
-                .method("PATCH", BodyPublishers.ofString(object.toString()))));
+        PatchContext context = new PatchContext.Builder()
+                .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                .withFieldManager(fieldManager)
+                .withForce(true)
+                .build();
+        return patch(path, context, object);
     }
 
-    /** Asks for an object's end, which its finalizers may put off; nothing to do where there is none. */
+    /** Requests the object's deletion, which its finalizers may delay. Does nothing if the object is absent. */
     public void delete(String path) {
-        HttpResponse<String> answer = send(request(path).DELETE());
-        if (answer.statusCode() != NOT_FOUND) {
-            read(answer);
-        }
+        // fabric8 sends a request without a body as a GET. A body other than the empty one would hide the query.
+        ignoreStatus(HttpURLConnection.HTTP_NOT_FOUND, () -> send("DELETE", path, ""));
     }
 
-    /** Whether the server is up and has made all that it starts with. */
     boolean isReady() {
         try {
-            return send(request("readyz").GET()).statusCode() == 200;
-        } catch (UncheckedIOException e) {
+            return client.raw("/readyz") != null;
+        } catch (KubernetesClientException e) {
             return false;
         }
     }
 
-    private HttpRequest.Builder json(String path, String type) {
-        return request(path).header("Content-Type", type);
+    private ObjectNode send(String method, String path, @Nullable String body) {
+        return parse(client.raw("/" + path, method, body));
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(server.resolve("/" + path))
-                .timeout(LIMIT)
-                .header("Accept", "application/json")
-                .header("Authorization", "Bearer " + token);
-    }
-
-    private HttpResponse<String> send(HttpRequest.Builder request) {
-        try {
-            return client.send(request.build(), BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw Pause.interrupted(e);
+    /** A raw request cannot carry the content type of a patch, so patches address the object by the parts of its path. */
+    private ObjectNode patch(String path, PatchContext context, JsonNode patch) {
+        Matcher parts = OBJECT_PATH.matcher(path);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(path + " is not the path of an object");
         }
+        ResourceDefinitionContext definition = new ResourceDefinitionContext.Builder()
+                .withGroup(Objects.requireNonNullElse(parts.group("group"), ""))
+                .withVersion(parts.group("version"))
+                .withPlural(parts.group("plural"))
+                .withNamespaced(parts.group("namespace") != null)
+                .build();
+        GenericKubernetesResource target = new GenericKubernetesResource();
+        target.setMetadata(new ObjectMeta());
+        target.getMetadata().setNamespace(parts.group("namespace"));
+        target.getMetadata().setName(parts.group("name"));
+        GenericKubernetesResource patched = client.genericKubernetesResources(definition)
+                .resource(target)
+                .subresource(parts.group("subresource"))
+                .patch(context, patch.toString());
+        return client.getKubernetesSerialization().convertValue(patched, ObjectNode.class);
     }
 
-    private static ObjectNode read(HttpResponse<String> answer) {
+    private ObjectNode parse(String json) {
+        return client.getKubernetesSerialization().unmarshal(json, ObjectNode.class);
+    }
+
+    private static void ignoreStatus(int status, Runnable request) {
         try {
-            JsonNode body = JSON.readTree(answer.body());
-            if (answer.statusCode() < 300 && body instanceof ObjectNode object) {
-                return object;
+            request.run();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != status) {
+                throw e;
             }
-            throw new KubernetesRefusal(
-                    answer.statusCode(), body.path("message").asText(answer.body()));
-        } catch (JsonProcessingException e) {
-            throw new KubernetesRefusal(answer.statusCode(), answer.body());
         }
     }
 }

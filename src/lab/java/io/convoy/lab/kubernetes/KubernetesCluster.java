@@ -8,7 +8,6 @@ import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.Pause;
 import io.convoy.lab.files.StoredFile;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +77,8 @@ public final class KubernetesCluster {
         process = started;
         started.await("The API server " + context(), START_LIMIT, () -> Files.exists(certificate()));
         if (api == null) {
-            api = new KubernetesApi(client(), url(), tokens.administrator());
+            awaitCompleteCertificate();
+            api = new KubernetesApi(url(), certificate(), tokens.administrator());
         }
         started.await("The API server " + context(), START_LIMIT, api::isReady);
     }
@@ -101,18 +101,12 @@ public final class KubernetesCluster {
                 now.plus(life));
     }
 
-    private HttpClient client() {
+    private void awaitCompleteCertificate() {
         // The file is there a moment before all of it is.
         if (!Pause.until(
                 START_LIMIT, () -> StoredFile.read(certificate()).orElse("").endsWith("-----\n"))) {
             throw new LabException(certificate() + " is no certificate");
         }
-        return HttpClient.newBuilder()
-                // By HTTP/2 the server ends the connection of a login that it does not know, before the answer is read.
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(new ServerIdentity(certificate()).trust())
-                .connectTimeout(Duration.ofSeconds(5))
-                .build();
     }
 
     /**

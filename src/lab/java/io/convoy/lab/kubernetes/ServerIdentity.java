@@ -19,7 +19,6 @@ import java.util.Collection;
 import java.util.HexFormat;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * What an API server proves itself with; made by the server at its first start.
@@ -30,36 +29,16 @@ record ServerIdentity(Path certificate) {
 
     private static final char[] NO_PASSWORD = {};
 
-    /** For clients that trust this server and no other. */
-    SSLContext trust() {
-        return context(store -> {
-            for (Certificate known : certificates()) {
-                store.setCertificateEntry("server-" + store.size(), known);
-            }
-        });
-    }
-
-    /** For another server on the same address. */
+    /** Returns a TLS context with which another server on the same address presents this identity. */
     SSLContext own() {
-        return context(store ->
-                store.setKeyEntry("server", key(), NO_PASSWORD, certificates().toArray(Certificate[]::new)));
-    }
-
-    private interface Filling {
-        void fill(KeyStore store) throws GeneralSecurityException, IOException;
-    }
-
-    private SSLContext context(Filling filling) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            filling.fill(store);
+            store.setKeyEntry("server", key(), NO_PASSWORD, certificates().toArray(Certificate[]::new));
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            context.init(keys.getKeyManagers(), null, null);
             return context;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

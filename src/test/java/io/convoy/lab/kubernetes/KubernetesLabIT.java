@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,10 +33,10 @@ class KubernetesLabIT {
                 spec: {cassandra: {datacenters: [{metadata: {name: dc1}, size: two}]}}
                 """);
 
-        assertThatExceptionOfType(KubernetesRefusal.class)
+        assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> api.create(ResourceKind.K8SSANDRA_CLUSTER.in(NAMESPACE), resource))
                 .withMessageContaining("spec.cassandra.datacenters[0].size in body must be of type integer")
-                .satisfies(refusal -> assertThat(refusal.status()).isEqualTo(422));
+                .satisfies(refusal -> assertThat(refusal.getCode()).isEqualTo(422));
     }
 
     @Test
@@ -50,8 +51,8 @@ class KubernetesLabIT {
 
     private int refusal(Duration life) {
         KubernetesApi visitor = api.as(cluster.tokenOf(NAMESPACE, "visitor", life));
-        return catchThrowableOfType(KubernetesRefusal.class, () -> visitor.list(ResourceKind.POD.in(NAMESPACE)))
-                .status();
+        return catchThrowableOfType(KubernetesClientException.class, () -> visitor.list(ResourceKind.POD.in(NAMESPACE)))
+                .getCode();
     }
 
     @Test
@@ -79,12 +80,12 @@ class KubernetesLabIT {
                         : Optional.empty());
         try {
             api.create(TASKS, task("good"));
-            assertThatExceptionOfType(KubernetesRefusal.class)
+            assertThatExceptionOfType(KubernetesClientException.class)
                     .isThrownBy(() -> api.create(TASKS, task("bad")))
                     .withMessageContaining("not this one");
 
             webhook.close();
-            assertThatExceptionOfType(KubernetesRefusal.class)
+            assertThatExceptionOfType(KubernetesClientException.class)
                     .isThrownBy(() -> api.create(TASKS, task("late")))
                     .withMessageContaining("failed calling webhook");
         } finally {
