@@ -1,4 +1,7 @@
-/** The REST API: it translates HTTP into the features' words and back, and nothing else. Its records are what clients read. */
+/**
+ * The REST API. It only translates between HTTP and the services of the features. Its records define the JSON that
+ * clients read.
+ */
 @NullMarked
 package io.convoy.api;
 

@@ -5,7 +5,9 @@ import static io.restassured.RestAssured.given;
 import io.convoy.base.ClusterName;
 import java.util.UUID;
 
-/** Brings clusters of three nodes, and three to come, into the inventory; each in a fleet of its own. */
+/**
+ * Imports test clusters through the API. Each has three nodes and three planned nodes, and belongs to its own fleet.
+ */
 public final class ApiClusters {
 
     private ApiClusters() {}

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** The pages and forms of the console, which the API's description leaves out, described in the same manner. */
+/**
+ * Describes the console's pages and forms in the style of OpenAPI operations, because the API's description omits them.
+ */
 final class ConsoleOperations {
 
     static final String FORM = "application/x-www-form-urlencoded";

@@ -4,7 +4,7 @@ import io.smallrye.common.annotation.NonBlocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 
-/** The least that this server can do for a request, to compare others with. */
+/** An endpoint that does nothing, as a baseline for measuring the cost of other requests. */
 @Path("/empty")
 public class EmptyAnswer {
 

@@ -15,8 +15,8 @@ import java.util.Random;
 import java.util.stream.StreamSupport;
 
 /**
- * Requests for the operations of an OpenAPI document: parameters and bodies as it has them, some of them right, so that they get
- * far, and the others {@link HostileTexts}.
+ * Generates fuzzed requests for the operations of an OpenAPI document. Some parameters and bodies are valid, so that
+ * requests get past validation, and the others come from {@link FuzzStrings}.
  */
 final class HostileCalls {
 
@@ -27,10 +27,10 @@ final class HostileCalls {
     private final Map<String, String> documents;
 
     /**
-     * Attacks what a document describes.
+     * Creates a generator for the operations in an OpenAPI document.
      *
-     * @param right what makes sense for a parameter or key of this name
-     * @param documents what makes sense as a body for paths that begin so
+     * @param validValues valid values by parameter or key name
+     * @param validBodies valid request bodies by path prefix
      */
     HostileCalls(JsonNode document, Map<String, List<String>> right, Map<String, String> documents) {
         this.document = document;
@@ -38,7 +38,7 @@ final class HostileCalls {
         this.documents = documents;
     }
 
-    /** One thing that can be asked for. */
+    /** One operation to which requests are sent. */
     record Target(String verb, String path, JsonNode operation) {
         @Override
         public String toString() {
@@ -59,7 +59,7 @@ final class HostileCalls {
         return targets;
     }
 
-    /** The same seed gives the same request. */
+    /** Returns a raw HTTP request. The same seed gives the same request. */
     byte[] request(Target target, String authorization, long seed) {
         return new Call(new Random(seed)).bytes(target, authorization);
     }
@@ -178,7 +178,7 @@ final class HostileCalls {
                     : JSON.textNode(value(name));
         }
 
-        /** Something that may be absent stands beside null. */
+        /** Resolves a schema reference. An optional value is declared as {@code anyOf} a reference and null. */
         private JsonNode resolved(JsonNode schema) {
             JsonNode one = StreamSupport.stream(schema.path("anyOf").spliterator(), false)
                     .filter(choice -> choice.has("$ref"))
@@ -192,7 +192,7 @@ final class HostileCalls {
             return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
         }
 
-        /** A header ends where its line does. */
+        /** Removes control characters, because a line break would end the header. */
         private static String line(String text) {
             return text.replaceAll("[\\x00-\\x1f\\x7f]", "");
         }

@@ -3,7 +3,7 @@ package io.convoy.api;
 import java.util.List;
 import java.util.Random;
 
-/** What people and programs send who mean harm, or whose own code is broken. The same seed gives the same texts. */
+/** Generates malformed and malicious input strings for fuzz tests. The same seed gives the same strings. */
 final class HostileTexts {
 
     private static final List<String> TEXTS = List.of(
@@ -85,7 +85,7 @@ final class HostileTexts {
                 : TEXTS.get(one);
     }
 
-    /** A document in which something is wrong: a word, a line too often, a part that is missing. */
+    /** Returns the document with up to three random mutations, such as a replaced, repeated or missing part. */
     String mangled(String document) {
         String text = document;
         for (int times = random.nextInt(4); times > 0; times--) {

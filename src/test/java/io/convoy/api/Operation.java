@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that the API can be asked for, as its resources say it.
+ * One API operation, as declared by the annotations of its resource.
  *
- * @param path with its parameters, {@code /api/v1/clusters/{name}}
- * @param needs absent where somebody has forgotten it
+ * @param path the path with its parameters, such as {@code /api/v1/clusters/{name}}
+ * @param needs the required permission; null if the annotation is missing
  */
 record Operation(
         String verb,
@@ -67,12 +67,12 @@ record Operation(
         return needs == null ? Permission.TOKEN_MANAGE : needs.value();
     }
 
-    /** Whether a role for a part of the fleet will do. */
+    /** Returns whether a role that is scoped to a part of the fleet is sufficient. */
     boolean isForAnyPart() {
         return needs != null && needs.anywhere();
     }
 
-    /** As {@code docs/security.md} has it. */
+    /** Returns the operation in the form used in {@code docs/security.md}. */
     @Override
     public String toString() {
         return verb + " " + path.substring(BASE.length());

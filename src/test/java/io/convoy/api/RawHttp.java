@@ -14,26 +14,32 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sends bytes as they are: clients in libraries refuse to send what attackers do. */
+/** Sends raw bytes to the test server, because HTTP client libraries refuse to send malformed requests. */
 final class RawHttp {
 
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
     private static final String STREAM = "text/event-stream";
     private static final int MOST_READ = 4 << 20;
 
-    /** An address of its own: whoever guesses tokens is throttled, and other tests shall not be. */
+    /**
+     * Sign-in requests use a separate source address, so that the throttling of wrong tokens does not affect other
+     * tests.
+     */
     private static final String GUESSER = "127.66.0.1";
 
     private RawHttp() {}
 
     /**
-     * What came back.
+     * The server's response.
      *
-     * @param status 0 where nothing did
+     * @param status the HTTP status, or 0 if there was no response
      */
     record Reply(int status, String text, Duration took) {}
 
-    /** Waits no longer than that for the next byte, and not for the end of a stream of events. */
+    /**
+     * Sends a request and reads the response. The timeout applies to each read, and an event stream is not read to its
+     * end.
+     */
     static Reply send(byte[] request, Duration longest) throws IOException {
         long begin = System.nanoTime();
         ByteArrayOutputStream read = new ByteArrayOutputStream();
@@ -46,7 +52,7 @@ final class RawHttp {
             socket.getOutputStream().write(request);
             read(socket.getInputStream(), read);
         } catch (SocketTimeoutException | SocketException e) {
-            // What has come until then is the answer: the server may cut the connection before it has read everything.
+            // Use what has arrived so far. The server may close the connection before it has read the whole request.
         }
         String text = read.toString(StandardCharsets.UTF_8);
         Matcher status = STATUS.matcher(text);

@@ -8,7 +8,7 @@ import io.restassured.specification.RequestSpecification;
 import java.util.List;
 import java.util.Map;
 
-/** Tokens made over the API, by somebody of whom this machine asks none. */
+/** Creates tokens through the API, relying on the test server not requiring a token from local callers. */
 public final class TokensForTests {
 
     private TokensForTests() {}
@@ -27,7 +27,7 @@ public final class TokensForTests {
         return given().header("Authorization", "Bearer " + token);
     }
 
-    /** The headers with which a browser asks for the console's pages once somebody has signed in with this token. */
+    /** Returns the headers that a browser sends to the console after signing in with the token. */
     static String signedIn(String token) {
         return "Sec-Fetch-Site: same-origin\r\nCookie: convoy-session=" + session(token);
     }

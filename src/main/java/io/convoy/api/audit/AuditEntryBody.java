@@ -5,11 +5,12 @@ import io.convoy.audit.AuditEntry;
 import java.time.Instant;
 
 /**
- * One entry of the audit log.
+ * The JSON form of one audit log entry.
  *
+ * @param act the action as a dotted name, such as {@code inventory.imported}
  * @param details a JSON object
- * @param previous the hash of the entry before
- * @param hash of this entry and {@code previous}
+ * @param previous the hash of the previous entry
+ * @param hash the hash over this entry and {@code previous}
  */
 public record AuditEntryBody(
         long sequence,

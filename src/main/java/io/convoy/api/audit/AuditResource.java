@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Who did what, and the proof that this record is whole. */
+/** Serves the audit log: listing, search, verification of its hash chain, and signed checkpoints. */
 @Path("/api/v1/audit")
 @Tag(name = "Audit")
 class AuditResource {

@@ -8,7 +8,10 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is looked for in the audit log, as query parameters have it; empty ones count as absent, as forms send them. */
+/**
+ * The query parameters of an audit log search. An empty parameter counts as absent, because HTML forms send empty
+ * fields.
+ */
 public record AuditSearch(
         @QueryParam("who") @Nullable String who,
         @QueryParam("act") @Nullable String act,
@@ -31,7 +34,7 @@ public record AuditSearch(
         return Optional.ofNullable(value).map(String::strip).filter(text -> !text.isEmpty());
     }
 
-    /** A date alone is its first instant in UTC. */
+    /** Parses an ISO instant or a date. A date stands for the start of that day in UTC. */
     private static Instant instant(String name, String value) {
         try {
             return Instant.parse(value.matches("\\d{4}-\\d\\d-\\d\\d") ? value + "T00:00:00Z" : value);

@@ -5,11 +5,11 @@ import io.convoy.history.rules.HistoryReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What walking the audit log's whole chain of hashes showed, and what it tells of promises.
+ * The result of verifying the audit log's hash chain and of checking its history against the program's rules.
  *
- * @param entries how many entries follow one another without a break, from the first
- * @param head the hash of the last of them: noted elsewhere, it proves later that nothing was rewritten
- * @param reason what is wrong behind them; null when nothing is
+ * @param entries the number of entries in the unbroken chain, counted from the first
+ * @param head the hash of the last of those entries; a copy stored elsewhere proves later that nothing was rewritten
+ * @param reason what is wrong after those entries, or null if the log is intact
  */
 public record AuditVerificationBody(
         boolean intact, long entries, String head, @Nullable String reason, HistoryBody history) {

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Everything that is decided and done, as it happens: the audit record as server-sent events. */
+/** Streams new audit log entries as server-sent events. */
 @Path("/api/v1/events")
 @Blocking
 class EventsResource {
@@ -36,7 +36,9 @@ class EventsResource {
         this.audit = audit;
     }
 
-    /** The event's id is the entry's sequence number; {@code Last-Event-ID} goes on after it. */
+    /**
+     * Streams the entries that follow {@code Last-Event-ID}. The id of each event is the sequence number of its entry.
+     */
     @GET
     @Needs(Permission.AUDIT_READ)
     @Produces(MediaType.SERVER_SENT_EVENTS)
@@ -74,7 +76,7 @@ class EventsResource {
                 .build();
     }
 
-    /** One act; {@code details} is JSON text. */
+    /** The payload of one event. The {@code details} are JSON text. */
     public record EventView(
             long sequence, java.time.Instant at, String actor, String act, String subject, String details) {
         static EventView of(AuditEntry entry) {

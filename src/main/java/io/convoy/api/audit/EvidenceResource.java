@@ -19,7 +19,7 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** What was proven of a cluster. */
+/** Serves the evidence report of a cluster's latest run, as JSON or HTML. */
 @Path("/api/v1/clusters/{name}/evidence")
 @Tag(name = "Audit")
 @Blocking
@@ -52,7 +52,8 @@ class EvidenceResource {
     @Needs(Permission.FLEET_READ)
     @Produces("text/html;qs=0.9")
     public Response html(@PathParam("name") ClusterName name) {
-        // To be kept as a file: its style is within it, which pages of Convoy itself may not have.
+        // The report is sent as a download because it has inline styles, which are not allowed on pages that Convoy
+        // serves.
         return Response.ok(EvidencePage.of(reports.of(name, caller.actor())))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"evidence-" + name + ".html\"")
                 .build();

@@ -6,24 +6,24 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the history checker made of the audit log.
+ * The result of checking the history in the audit log against the program's rules.
  *
- * @param kept whether every promise was kept
- * @param starts clusters that were admitted
- * @param steps attempts at steps that were begun
- * @param leases schema freezes, permits and throttles that were taken
- * @param found how many violations there are
- * @param violations the first of them
+ * @param kept whether no rule was violated
+ * @param starts the number of clusters that were admitted
+ * @param steps the number of step attempts that were started
+ * @param leases the number of schema freezes, permits and throttles that were acquired
+ * @param found the total number of violations
+ * @param violations the first violations that were found
  */
 public record HistoryBody(
         boolean kept, long entries, long starts, long steps, long leases, long found, List<ViolationBody> violations) {
 
     /**
-     * A promise that was not kept.
+     * One violation of a rule.
      *
-     * @param sequence of the entry that shows it
-     * @param rule for example {@code limit}
-     * @param sentence all of it in words
+     * @param sequence the sequence number of the audit entry that shows the violation
+     * @param rule the name of the rule, for example {@code limit}
+     * @param sentence a readable description of the violation
      */
     public record ViolationBody(long sequence, Instant at, String subject, String rule, String sentence) {
         static ViolationBody of(Violation violation) {

@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/** Has the whole audit log read by the history checker, page by page. */
+/** Feeds the whole audit log, page by page, to the checker that looks for violations of the program's rules. */
 @ApplicationScoped
 class HistoryProof {
 

@@ -5,6 +5,6 @@ import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checkpoints of the audit log, each a line as it was signed. */
+/** The request body with checkpoints to verify the audit log against. Each element is one signed checkpoint line. */
 record KnownCheckpoints(
         @JsonSetter(contentNulls = Nulls.FAIL) @Nullable List<String> checkpoints) {}

@@ -10,7 +10,10 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Tells of what cannot be read, and names it where everybody may see everything. Convoy is ready all the same: everything else goes on. */
+/**
+ * Reports unreadable database rows in the readiness check. If the server requires tokens, only their number is shown;
+ * otherwise each row is named. Unreadable rows leave the check up, because all other work continues.
+ */
 @Readiness
 @Singleton
 class SetAsideHealth implements HealthCheck {
@@ -35,7 +38,7 @@ class SetAsideHealth implements HealthCheck {
                 all.forEach(one -> answer.withData(one.kind() + " " + one.name(), one.reason()));
             }
         } catch (RuntimeException e) {
-            // Others tell of a database that is away.
+            // The failure is not logged here, because other components report an unavailable database.
             return HealthCheckResponse.named("Set aside").down().build();
         }
         return answer.build();

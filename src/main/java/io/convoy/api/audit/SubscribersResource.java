@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Those who are told of events, and how far each of them is behind. */
+/** Lists the event subscribers with their backlogs, and redelivers events on request. */
 @Path("/api/v1/subscribers")
 @Blocking
 class SubscribersResource {
@@ -39,10 +39,11 @@ class SubscribersResource {
     }
 
     /**
-     * What to send again.
+     * A request to send events to a subscriber again.
      *
-     * @param receiver as the list has it
-     * @param after the number of the last audit entry that is not sent again; absent to send what waits at once
+     * @param receiver the subscriber, as shown in the list of subscribers
+     * @param after the sequence number after which all audit entries are sent again; absent to send only the backlog,
+     *     immediately
      */
     public record Redelivery(
             @Nullable String receiver, @Nullable Long after) {}
@@ -53,7 +54,7 @@ class SubscribersResource {
     @Operation(summary = "Send a subscriber what waits for it at once, or all events after an audit entry again")
     public SubscriberReport redeliver(@Nullable Redelivery order) {
         if (order == null || order.receiver() == null) {
-            throw Refusal.invalidAt("/receiver", "Say whom to tell again: {\"receiver\": \"env:HOOK_URL\"}");
+            throw Refusal.invalidAt("/receiver", "Name the subscriber to redeliver to: {\"receiver\": \"env:HOOK_URL\"}");
         }
         if (order.after() != null && order.after() < 0) {
             throw Refusal.invalidAt("/after", "after is the number of an audit entry, or 0 for all of them");

@@ -10,7 +10,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** What cannot be read in Convoy's database. */
+/** Lists the rows of Convoy's database that cannot be read. */
 @Path("/api/v1/unreadable")
 @Blocking
 class UnreadableResource {

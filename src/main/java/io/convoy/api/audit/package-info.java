@@ -1,4 +1,4 @@
-/** The audit record and its events over HTTP. Nobody imports it: the container finds what is in it. */
+/** The REST resources for the audit log, its event stream and evidence reports. The container discovers them. */
 @NullMarked
 package io.convoy.api.audit;
 

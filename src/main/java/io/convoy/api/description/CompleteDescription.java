@@ -21,7 +21,10 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 
-/** Adds to the OpenAPI document what is the same for every operation, and an example for each body that one takes. */
+/**
+ * Adds the common error responses and the bearer token scheme to the OpenAPI document, and an example to each request
+ * body.
+ */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class CompleteDescription implements OASFilter {
 
@@ -89,7 +92,7 @@ public class CompleteDescription implements OASFilter {
                                         .schema(OASFactory.createSchema().ref("#/components/schemas/" + PROBLEM))));
     }
 
-    /** As RFC 9457 has it. */
+    /** Creates the schema of an RFC 9457 problem document. */
     private static Schema problem() {
         Schema mistake = object().addProperty("line", of(Schema.SchemaType.INTEGER))
                 .addProperty("column", of(Schema.SchemaType.INTEGER))
@@ -112,7 +115,7 @@ public class CompleteDescription implements OASFilter {
         return OASFactory.createSchema().type(List.of(type));
     }
 
-    /** For each operation, as in {@code PUT /holds/{scope}}, a body that it takes. */
+    /** Loads the example request bodies, keyed by operation, such as {@code PUT /holds/{scope}}. */
     static Map<String, Object> examples() {
         try (InputStream file = CompleteDescription.class.getResourceAsStream("/api-examples.json")) {
             return new ObjectMapper().readValue(Objects.requireNonNull(file), new TypeReference<>() {});

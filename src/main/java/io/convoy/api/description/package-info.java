@@ -1,4 +1,4 @@
-/** Completes the OpenAPI document: errors, tokens and examples. */
+/** Adds error responses, the token scheme and examples to the generated OpenAPI document. */
 @NullMarked
 package io.convoy.api.description;
 

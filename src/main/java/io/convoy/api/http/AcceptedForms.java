@@ -8,7 +8,10 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.Arrays;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
-/** Refuses forms that a resource does not have also where it makes its response itself, which the framework lets pass. */
+/**
+ * Rejects a request with 406 if its resource produces none of the accepted media types. The framework skips this check
+ * for resource methods that build their own response.
+ */
 class AcceptedForms {
 
     @ServerRequestFilter

@@ -22,9 +22,13 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who asks. With a tokens file every request to the API names a token. Without, Convoy listens on loopback only, takes
- * the caller's word in {@code X-Convoy-Actor}, and refuses what a page in the caller's browser may have sent. Tokens that Convoy
- * has made itself count either way; {@link Authorization} looks them up, since nobody may ask a database here.
+ * Identifies the caller of a request.
+ *
+ * <p>With a tokens file, every API request must carry a token. Without one, Convoy listens on loopback only, trusts the
+ * name in {@code X-Convoy-Actor}, and rejects requests that another site in the caller's browser may have sent.
+ *
+ * <p>Tokens that Convoy issued itself are valid in both modes. {@link Authorization} looks them up, because this filter
+ * must not block on the database.
  */
 @ApplicationScoped
 public class Authentication {
@@ -48,12 +52,12 @@ public class Authentication {
         this.required = holders.areRequired();
     }
 
-    /** Whether everybody needs a token. */
+    /** Returns whether every caller needs a token. */
     boolean isConfigured() {
         return required;
     }
 
-    /** Answers in the request's place where it is refused. */
+    /** Identifies the caller. Returns the error response if the request is rejected, or null to let it continue. */
     @ServerRequestFilter(preMatching = true)
     @Nullable
     Response identify(ContainerRequestContext request) {
@@ -76,7 +80,10 @@ public class Authentication {
         return null;
     }
 
-    /** Programs that subscribe to a calendar send nothing but an address. */
+    /**
+     * Returns the request's token, or an empty string. The calendar feed also accepts it as a query parameter, because
+     * calendar applications can send only a URL.
+     */
     private static String token(ContainerRequestContext request, String path) {
         String token = bearer(request.getHeaderString(HttpHeaders.AUTHORIZATION));
         return token.isEmpty() && path.equals(FEED)
@@ -92,7 +99,7 @@ public class Authentication {
                 .build();
     }
 
-    /** The answer to a token that is nobody's. */
+    /** Returns the response to an unknown token: 401, or 429 after too many unknown tokens from the same address. */
     Response unknown(String path) {
         return unknown.note(caller.address()).map(wait -> tooMany(path, wait)).orElseGet(() -> nobody(path));
     }
@@ -104,7 +111,10 @@ public class Authentication {
                 .build();
     }
 
-    /** Whether somebody may see the whole fleet; may ask the database. */
+    /**
+     * Returns whether the token in an {@code Authorization} header may read the whole fleet. This may query the
+     * database.
+     */
     boolean seesFleet(@Nullable String authorization) {
         return holders.of(bearer(authorization))
                 .filter(holder -> holder.grants().allow(Permission.FLEET_READ, Place.FLEET))
@@ -112,8 +122,8 @@ public class Authentication {
     }
 
     /**
-     * Whether a request that has only been let through the gate surely may do this with every cluster. What only the database can
-     * tell, and all that is to be refused, counts as no.
+     * Returns whether a request that has passed only {@link RequestGate} certainly has the permission for every
+     * cluster. Returns false if the decision needs the database, or if the request would be rejected.
      */
     public boolean allowsAtOnce(HttpServerRequest request, Permission permission) {
         String actor = request.getHeader(ACTOR);
@@ -128,7 +138,7 @@ public class Authentication {
                         .isPresent();
     }
 
-    /** The same for one cluster, by what the database tells. */
+    /** Returns whether the request's token has the permission for one cluster. This may query the database. */
     @Transactional
     public boolean allows(HttpServerRequest request, Permission permission, ClusterName cluster) {
         String token = bearer(request.getHeader(HttpHeaders.AUTHORIZATION));
@@ -153,7 +163,7 @@ public class Authentication {
     }
 
     private @Nullable Response byWord(ContainerRequestContext request, String path) {
-        // Not the Host header: HTTP/2 has none.
+        // The authority comes from the URI, because HTTP/2 has no Host header.
         String authority = request.getUriInfo().getRequestUri().getRawAuthority();
         if (!Loopback.isNamed(authority) || !Loopback.isOwnOrigin(request.getHeaderString(ORIGIN), authority)) {
             return Problems.of(403, "Without a tokens file Convoy answers only requests from this machine", path);

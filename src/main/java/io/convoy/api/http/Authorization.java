@@ -20,12 +20,12 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a request through if its caller has the permission that the operation {@link Needs}, for what the path names. A cluster
- * or run outside all that the caller has a role for is answered as one that does not exist.
+ * Lets a request pass if the caller has the permission in the operation's {@link RequiresPermission} annotation for the
+ * object that the path names. A cluster or run outside all of the caller's roles is answered as if it did not exist.
  */
 class Authorization {
 
-    /** Of the console: it has found out by their session who asks. */
+    /** The path prefix of the console, which has already identified the caller by the session. */
     private static final String PAGES = "/ui";
 
     private final UnknownTokens tokens;

@@ -6,14 +6,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a body may be. What people say (a reason, a comment, an answer) ends up in the audit and in every list of it; only
- * documents, and forms that name many clusters, may be as long as {@code quarkus.http.limits.max-body-size} lets them.
+ * Limits the size of request bodies. Most bodies hold a reason, comment or answer, which ends up in the audit log and
+ * in every listing of it. Only documents and bulk forms may be as large as {@code quarkus.http.limits.max-body-size}
+ * allows.
  */
 final class BodyLimit {
 
     static final int MOST_BYTES = 16 * 1024;
 
-    /** Some thousand clusters. */
+    /** The size above which a body counts as large. An inventory of this size has a few thousand clusters. */
     private static final int LARGE = 1024 * 1024;
 
     private static final List<String> DOCUMENTS = List.of(
@@ -22,10 +23,10 @@ final class BodyLimit {
     private BodyLimit() {}
 
     /**
-     * Why a request is not read.
+     * Returns the rejection for a body that is too large or of unknown size, or empty if the body may be read.
      *
-     * @param length the header {@code Content-Length}, where there is one
-     * @param encoding the header {@code Transfer-Encoding}, where there is one
+     * @param contentLength the {@code Content-Length} header, if present
+     * @param transferEncoding the {@code Transfer-Encoding} header, if present
      */
     static Optional<Objection> objection(String path, @Nullable String length, @Nullable String encoding) {
         if (DOCUMENTS.stream().anyMatch(path::startsWith)) {
@@ -43,7 +44,7 @@ final class BodyLimit {
                         "The body has " + length + " bytes; at most " + MOST_BYTES + " are read"));
     }
 
-    /** Whether it takes so much memory to read that there is to be no other such body beside it. */
+    /** Returns whether the body may need so much memory that only one such body is read at a time. */
     static boolean isLarge(@Nullable String length, @Nullable String encoding) {
         return encoding != null || (length != null && !isShort(length, LARGE));
     }
@@ -53,7 +54,7 @@ final class BodyLimit {
     }
 
     private static boolean isShort(String length, int most) {
-        // The server has refused what is no number.
+        // The HTTP server has already rejected lengths that are not numbers.
         return length.length() < 10 && Integer.parseInt(length) <= most;
     }
 }

@@ -8,7 +8,7 @@ import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.Optional;
 
-/** Who makes this request, and what they may do. */
+/** The caller of the current request and the caller's permissions. */
 @RequestScoped
 public class CallerIdentity {
 
@@ -22,7 +22,10 @@ public class CallerIdentity {
         this.request = request;
     }
 
-    /** From where the request comes: the address of a proxy, unless that is told to forward the caller's. */
+    /**
+     * Returns the remote address of the request. Behind a proxy this is the proxy's address, unless forwarding of the
+     * client address is configured.
+     */
     public String address() {
         return request.getCurrent().request().remoteAddress().hostAddress();
     }
@@ -35,19 +38,19 @@ public class CallerIdentity {
         return holder.grants();
     }
 
-    /** Somebody has found out who it is. */
+    /** Records the identity of the caller after authentication. */
     public void is(Holder found) {
         holder = found;
         presented = Optional.empty();
         known = true;
     }
 
-    /** Whether somebody has; the others are taken for whoever works on this machine. */
+    /** Returns whether the caller has been authenticated. An unauthenticated caller is treated as the local user. */
     public boolean isKnown() {
         return known;
     }
 
-    /** A token of which nobody has asked yet whose it is. */
+    /** Stores a token whose owner has not been looked up yet. */
     void presents(TokenText token) {
         presented = Optional.of(token);
     }

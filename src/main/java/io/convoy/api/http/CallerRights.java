@@ -8,11 +8,11 @@ import jakarta.enterprise.context.RequestScoped;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the caller may do with single clusters, for answers that are about several of them. */
+/** Checks the caller's permissions for individual clusters, for responses that cover several clusters. */
 @RequestScoped
 public class CallerRights {
 
-    /** Instead of words that are not for the caller. */
+    /** The text that replaces a reason which the caller may not read. */
     public static final String KEPT = "It waits for something that you have no permission to see";
 
     private final CallerIdentity caller;
@@ -24,12 +24,12 @@ public class CallerRights {
         this.places = places;
     }
 
-    /** Whether nothing has to be kept from the caller. */
+    /** Returns whether the caller may read the whole fleet, so that nothing needs to be redacted. */
     public boolean seeAll() {
         return caller.grants().allow(Permission.FLEET_READ, Place.FLEET);
     }
 
-    /** What people have said, unless it tells of clusters that the caller may not see. */
+    /** Returns the reason, or {@link #REDACTED_REASON} if it may mention clusters that the caller cannot see. */
     public String told(String reason) {
         return WithholdReason.tellsOfOthers(reason) && !seeAll() ? KEPT : reason;
     }
@@ -38,7 +38,7 @@ public class CallerRights {
         return allow(Permission.FLEET_READ, cluster);
     }
 
-    /** Whether the caller has a role for the wave itself, also while it has no clusters. */
+    /** Returns whether the caller has a role for the wave itself, even while the wave has no clusters. */
     public boolean seeWave(String name) {
         return caller.grants().allow(Permission.FLEET_READ, Place.in("wave:" + name));
     }

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whose clusters are, in which environment and in which wave: what roles can be bound to. */
+/** Resolves the scopes that a cluster belongs to: its tenant, environment and wave. Roles are bound to these scopes. */
 @ApplicationScoped
 public class ClusterPlaces {
 
-    /** The label of the inventory that names a tenant. */
+    /** The inventory label that names a cluster's tenant. */
     private static final String CUSTOMER = "customer";
 
     private final InventoryStore inventory;
@@ -29,7 +29,7 @@ public class ClusterPlaces {
         this.programs = programs;
     }
 
-    /** Empty for a cluster that nobody has imported. */
+    /** Returns the scopes of a cluster, or empty if the cluster is not in the inventory. */
     public Optional<Place> of(ClusterName name) {
         return inventory.find(name).map(cluster -> place(cluster, waves()));
     }

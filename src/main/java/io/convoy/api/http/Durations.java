@@ -4,15 +4,15 @@ import io.convoy.base.DurationWords;
 import io.convoy.base.Refusal;
 import java.time.Duration;
 
-/** Durations in requests, as {@link DurationWords} reads them. */
+/** Parses durations in API requests. */
 public final class Durations {
 
     private Durations() {}
 
     /**
-     * Reads a duration as a person writes it.
+     * Parses a duration such as {@code 30s} or {@code PT30S}, and rejects the request if the text is invalid.
      *
-     * @param pointer where it was given, for the message
+     * @param pointer the JSON pointer of the value, for the error message
      */
     public static Duration parse(String text, String pointer) {
         try {

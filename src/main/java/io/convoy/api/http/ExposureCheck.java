@@ -7,7 +7,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Does not let Convoy listen where others can reach it while anybody would be let in. */
+/** Stops the startup if Convoy would listen on a non-loopback address without requiring tokens. */
 @ApplicationScoped
 class ExposureCheck {
 

@@ -2,7 +2,7 @@ package io.convoy.api.http;
 
 import io.convoy.identity.roles.Permission;
 
-/** The caller is known, and may not do this; answered with 403. */
+/** Thrown when an identified caller lacks a permission. The API answers with 403. */
 public final class Forbidden extends RuntimeException {
 
     private final Permission missing;

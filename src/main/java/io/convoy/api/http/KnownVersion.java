@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of a status that a client knows already, from {@code If-None-Match} and {@code since=}.
+ * The versions of a cluster's status that a client already has.
  *
- * @param tagged for which the answer is 304; those of {@code If-None-Match}
- * @param any whether that is {@code *}: every version is known
+ * @param since the version in the {@code since} query parameter
+ * @param etagVersions the versions in {@code If-None-Match}, for which the response is 304
+ * @param matchesAny whether {@code If-None-Match} is {@code *}, which matches every version
  */
 public record KnownVersion(Optional<Long> since, Set<Long> tagged, boolean any) {
 
@@ -28,12 +29,17 @@ public record KnownVersion(Optional<Long> since, Set<Long> tagged, boolean any) 
                 Optional.ofNullable(since).map(KnownVersion::parse), inTags(header), header.equals(ANY));
     }
 
-    /** Weak, since two answers of one version may differ in {@code asOf}. */
+    /**
+     * Returns the ETag of a status. It is weak, because two responses of the same version may differ in {@code asOf}.
+     */
     public static String tag(ClusterStatus status) {
         return "W/\"" + status.version() + '"';
     }
 
-    /** Whether this is what {@code If-None-Match} says, as quickly as may be where a client sends back what it got. */
+    /**
+     * Returns whether an {@code If-None-Match} header matches the status. The header is not parsed if it is exactly the
+     * current ETag.
+     */
     public static boolean isUnchanged(String ifNoneMatch, ClusterStatus status) {
         return ifNoneMatch.equals(tag(status)) || of(null, ifNoneMatch).isUnchanged(status);
     }
@@ -57,7 +63,10 @@ public record KnownVersion(Optional<Long> since, Set<Long> tagged, boolean any) 
         return any || tagged.contains(status.version());
     }
 
-    /** The newest; no version is negative: a client that knows none is answered at once. */
+    /**
+     * Returns {@code since}, or else the newest version in the ETags, or else -1. No status has version -1, so a client
+     * that knows no version is answered immediately.
+     */
     public long orNone() {
         return since.or(() -> tagged.stream().max(Long::compare)).orElse(-1L);
     }

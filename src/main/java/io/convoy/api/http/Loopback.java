@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What counts as this machine: as a request's authority, in an Origin header, as an address to listen on. */
+/** Decides whether a request's authority, an Origin header or a listen address refers to the local machine. */
 final class Loopback {
 
     private static final Pattern NAME =
@@ -14,12 +14,18 @@ final class Loopback {
 
     private Loopback() {}
 
-    /** A page that had its own host name point here would name that host. */
+    /**
+     * Returns whether the authority is literally a loopback name. This defeats DNS rebinding, because such a request
+     * carries the attacker's host name.
+     */
     static boolean isNamed(@Nullable String authority) {
         return authority != null && NAME.matcher(authority).matches();
     }
 
-    /** Browsers send it with everything that may change something; other clients do not send it. */
+    /**
+     * Returns whether the Origin header is absent or names a loopback host. Browsers send it with every request that
+     * may change state; other clients omit it.
+     */
     static boolean isOrigin(@Nullable String originHeader) {
         if (originHeader == null) {
             return true;
@@ -31,7 +37,10 @@ final class Loopback {
         }
     }
 
-    /** Another port of this machine may be anybody's page. */
+    /**
+     * Returns whether the Origin header is absent or equals the request's loopback authority. The port must match,
+     * because another local port may serve an untrusted page.
+     */
     static boolean isOwnOrigin(@Nullable String originHeader, @Nullable String authority) {
         return originHeader == null
                 || (isOrigin(originHeader)

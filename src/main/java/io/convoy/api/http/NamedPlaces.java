@@ -14,7 +14,10 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 
-/** Where in the fleet that lies which a request's path names. Refuses what the caller may not know of as it does what there is not. */
+/**
+ * Resolves the authorization scopes of the cluster, run, wave or hold that a request's path names. A cluster or run
+ * that the caller may not see is rejected as if it did not exist.
+ */
 @ApplicationScoped
 class NamedPlaces {
 

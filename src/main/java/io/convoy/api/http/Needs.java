@@ -6,13 +6,19 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** What a caller needs for an operation, on whatever its path names. An operation without is for administrators. */
+/**
+ * Declares the permission that an operation requires for the object that its path names. An operation without this
+ * annotation is for administrators only.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Needs {
 
     Permission value();
 
-    /** The answer holds no more than the caller may see: having the permission for any part of the fleet will do. */
+    /**
+     * Whether the permission for any part of the fleet is enough. Set it only if the response is filtered to what the
+     * caller may see.
+     */
     boolean anywhere() default false;
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a list.
+ * One page of a list response.
  *
- * @param next what to ask for with {@code after=} to go on; null at the end
+ * @param next the value to pass as {@code after} to get the next page, or null on the last page
  */
 public record Page<T>(List<T> items, @Nullable String next) {
 

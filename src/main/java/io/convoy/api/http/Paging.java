@@ -7,9 +7,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which part of a list is asked for with {@code limit=} and {@code after=}.
+ * The page of a list that a request selects with the {@code limit} and {@code after} query parameters.
  *
- * @param after the key of the last item already seen
+ * @param after the key of the last item that the client has received
  */
 public record Paging(int limit, Optional<String> after) {
 
@@ -29,7 +29,10 @@ public record Paging(int limit, Optional<String> after) {
         return Integer.parseInt(limit);
     }
 
-    /** The page of a list in which every item has a key of its own; refuses an {@code after} that is none of them. */
+    /**
+     * Returns the requested page of a list whose items have unique keys. Rejects the request if {@code after} is not
+     * one of the keys.
+     */
     public <T> Page<T> of(List<T> all, Function<T, String> key) {
         int start = after.map(seen -> indexAfter(all, key, seen)).orElse(0);
         int end = Math.min(all.size(), start + limit);

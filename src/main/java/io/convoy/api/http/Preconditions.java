@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Over which version a document is written: {@code If-Match} with its ETag, or {@code If-None-Match: *} for the first one. */
+/**
+ * The conditional headers of a write: {@code If-Match} with the ETag of the version to replace, or {@code
+ * If-None-Match: *} for the first version.
+ */
 public record Preconditions(
         @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
         @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
@@ -18,9 +21,10 @@ public record Preconditions(
     }
 
     /**
-     * The version that is to be replaced, 0 for none; empty if the caller names none and need not.
+     * Returns the version that the caller expects to replace: 0 if it expects none, or -1 if {@code If-Match} does not
+     * match. Returns empty if the caller sent no precondition and none is required.
      *
-     * @param present the one that stands
+     * @param currentVersion the stored version, or 0 if there is none
      */
     public Optional<Long> over(long present, boolean isRequired) {
         if (ifMatch != null) {

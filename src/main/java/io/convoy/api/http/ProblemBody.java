@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error as RFC 9457 has it ({@code application/problem+json}).
+ * An RFC 9457 error response ({@code application/problem+json}).
  *
- * @param type {@code urn:convoy:problem:} and a word that scripts can compare
- * @param instance the path that was asked for
- * @param missing the permission that the caller lacks, where that is why
- * @param problems each thing that is wrong, where there are several or where they have a place
+ * @param type {@code urn:convoy:problem:} followed by an identifier that scripts can compare
+ * @param instance the path of the request
+ * @param missing the permission that the caller lacks, if that is the cause
+ * @param problems the individual errors, if there are several or if they have a location
  */
 public record ProblemBody(
         String type,

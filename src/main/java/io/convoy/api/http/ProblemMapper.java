@@ -21,7 +21,7 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** The one place where what went wrong becomes an answer. */
+/** Maps all exceptions of the API to problem responses. */
 class ProblemMapper {
 
     private static final Logger LOG = Logger.getLogger(ProblemMapper.class);
@@ -101,7 +101,10 @@ class ProblemMapper {
                         .orElse("known here are " + String.join(", ", known));
     }
 
-    /** Whoever asked has left, as a browser does at each click: nobody reads this answer, and nobody has to act. */
+    /**
+     * Handles a client that disconnected, as a browser does on every navigation. The response is never read and needs
+     * no action, so it is logged at debug level only.
+     */
     @ServerExceptionMapper
     Response left(ClosedChannelException closed, UriInfo uri) {
         LOG.debugf(closed, "The connection closed while %s was answered", uri.getPath());
@@ -126,7 +129,10 @@ class ProblemMapper {
         return Problems.of(500, detail, uri.getPath());
     }
 
-    /** Whoever asks often is not told of in the log each time; the log has been told of the trouble itself. */
+    /**
+     * Returns a 503 response. The request is logged at debug level only, because the outage itself is logged elsewhere
+     * and polling clients would flood the log.
+     */
     private static Response databaseAway(Exception failure, UriInfo uri) {
         LOG.debugf(failure, "Answering %s failed because the database does not work", uri.getPath());
         String detail =

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes errors as problem documents. */
+/** Builds RFC 9457 problem responses. */
 final class Problems {
 
     static final String MEDIA_TYPE = "application/problem+json";

@@ -19,10 +19,13 @@ import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses query parameters that nobody reads: a filter with a slip in its name would let everything through. */
+/**
+ * Rejects query parameters that the resource method does not declare. Otherwise a misspelled filter would silently
+ * match everything.
+ */
 class QueryParameters {
 
-    /** Every list answers them, be it so short that it has one page only. */
+    /** The parameters that every list accepts, even a list that always fits on one page. */
     private static final Set<String> OF_LISTS = Set.of("limit", "after");
 
     private final Map<Method, Set<String>> known = new ConcurrentHashMap<>();

@@ -15,17 +15,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses requests that cannot be answered before any work is done for them, metrics, health and console included. */
+/**
+ * Rejects invalid requests before any work is done for them. It covers all routes, including metrics, health checks and
+ * the console.
+ */
 @ApplicationScoped
 class RequestGate {
 
-    /** Before everything else that looks at requests. */
+    /** The priority that makes this filter run before all others. */
     private static final int FIRST = 1_000;
 
-    /** They would forge lines in the log, and PostgreSQL cannot store the first of them. */
+    /** Matches percent-encoded control characters. They could forge log lines, and PostgreSQL cannot store U+0000. */
     private static final Pattern CONTROL = Pattern.compile("%[01][0-9a-fA-F]|%7[fF]");
 
-    /** Whose end nobody has noticed by then keeps no other from being read. */
+    /** The time after which a large body no longer blocks others, in case the end of its request was missed. */
     private static final long LONGEST_READING = Duration.ofMinutes(5).toNanos();
 
     private static final String FIGURES = "/q/metrics";
@@ -33,7 +36,7 @@ class RequestGate {
     private final Authentication authentication;
     private final ServedForms forms;
 
-    /** When the large body began that is being read, as the machine's counter; 0 for none. */
+    /** The {@link System#nanoTime} at which the current large body was admitted, or 0 if none is being read. */
     private final AtomicLong large = new AtomicLong();
 
     RequestGate(Authentication authentication, ServedForms forms) {
@@ -41,7 +44,7 @@ class RequestGate {
         this.authentication = authentication;
     }
 
-    /** Why a request gets no other answer than this. */
+    /** The status and text of the response with which the gate rejects a request. */
     record Objection(int status, String title, String detail) {}
 
     void install(@Observes Filters filters) {
@@ -69,7 +72,10 @@ class RequestGate {
         }
     }
 
-    /** A route whose JSON body is optional needs no content type from a caller that sends no body, such as {@code curl -X POST}. */
+    /**
+     * Sets the JSON content type on a POST without a body, such as {@code curl -X POST}, so that routes with an
+     * optional JSON body accept it.
+     */
     private void acceptAbsentBody(RoutingContext context) {
         HttpServerRequest request = context.request();
         String length = request.getHeader("Content-Length");
@@ -82,7 +88,7 @@ class RequestGate {
         }
     }
 
-    /** Each may take two fifths of the memory. */
+    /** Admits one large body at a time, because each may take two fifths of the memory. Others get 503. */
     private void oneByOne(RoutingContext context) {
         long now = System.nanoTime() | 1;
         long other = large.get();
@@ -98,7 +104,7 @@ class RequestGate {
         }
     }
 
-    /** Figures are counted over all tenants. */
+    /** Requires a token that may read the whole fleet, because metrics cover all tenants. */
     private void letIn(RoutingContext context, @Nullable String authorization) {
         context.vertx()
                 .executeBlocking(() -> authentication.seesFleet(authorization))
@@ -119,11 +125,14 @@ class RequestGate {
 
     private static @Nullable String authority(HttpServerRequest request) {
         String host = request.getHeader("Host");
-        // HTTP/2 has no such header.
+        // HTTP/2 has no Host header.
         return host == null && request.authority() != null ? request.authority().toString() : host;
     }
 
-    /** Old load balancers ask for the health of an address without naming it; browsers always name a host. */
+    /**
+     * Rejects an authority that is not a loopback name. A missing one is allowed: old load balancers omit it in health
+     * checks, while browsers always send it.
+     */
     private static Optional<Objection> foreign(@Nullable String authority) {
         return authority == null || Loopback.isNamed(authority)
                 ? Optional.empty()
@@ -150,7 +159,7 @@ class RequestGate {
 
     private static boolean isReadable(String accept) {
         try {
-            // A wildcard alone is what some clients send for */*.
+            // Some clients send a lone * to accept every media type.
             return Arrays.stream(accept.split(","))
                     .map(String::strip)
                     .filter(type -> !type.startsWith("*;") && !type.equals("*"))

@@ -16,11 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is served at each path, for whoever has asked for something else. */
+/**
+ * An index of the HTTP methods and media types that each path supports. It supplies the details of 405, 406 and 415
+ * responses.
+ */
 @ApplicationScoped
 class ServedForms {
 
-    /** One method of a resource. */
+    /** One resource method, with its path pattern, HTTP method and media types. */
     private record Served(Pattern path, String method, List<String> answers, List<String> reads) {
 
         static Served of(Class<?> resource, Method method, String httpMethod) {
@@ -39,7 +42,10 @@ class ServedForms {
                             .orElse(List.of(MediaType.APPLICATION_JSON)));
         }
 
-        /** Parameters stand in braces, some with a pattern of their own, which may have braces too. */
+        /**
+         * Converts a path template to a regular expression. A parameter in braces may have its own pattern, which may
+         * contain braces too.
+         */
         private static Pattern pattern(String path) {
             return Pattern.compile(path.replaceAll("\\{\\w+\\}", "[^/]+")
                             .replaceAll("\\{\\w+: ?((?:[^{}]|\\{[^{}]*\\})+)\\}", "(?:$1)")
@@ -65,7 +71,7 @@ class ServedForms {
                 .map(http -> Served.of(resource, method, http.value())));
     }
 
-    /** As the header {@code Allow} has them. */
+    /** Returns the HTTP methods of a path in the format of the {@code Allow} header. */
     String methods(String path) {
         return at(path).flatMap(
                         served -> served.method().equals("GET") ? Stream.of("GET", "HEAD") : Stream.of(served.method()))

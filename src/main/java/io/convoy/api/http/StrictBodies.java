@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses keys that come twice, and unknown ones in what people send: {@code untill} would make a hold that never ends. Texts of Convoy's
- * own, written by an older or a newer one, may have such.
+ * Makes Jackson reject duplicate keys everywhere, and unknown keys in request bodies: a misspelled {@code untill} would
+ * create a hold that never ends. JSON that Convoy stored itself may have unknown keys, because another release may have
+ * written it.
  */
 @Singleton
 class StrictBodies implements ObjectMapperCustomizer {
@@ -28,7 +29,7 @@ class StrictBodies implements ObjectMapperCustomizer {
 
     private static final class Refusing extends DeserializationProblemHandler {
 
-        /** Whose records, in whichever room, are what people send. */
+        /** The package prefix of the records that are read from request bodies. */
         private static final String API = "io.convoy.api.";
 
         @Override

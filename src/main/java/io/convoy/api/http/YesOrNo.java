@@ -3,12 +3,12 @@ package io.convoy.api.http;
 import io.convoy.base.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** Query parameters that are true or false. */
+/** Parses boolean query parameters strictly. */
 public final class YesOrNo {
 
     private YesOrNo() {}
 
-    /** No where it is absent; refuses anything but {@code true} and {@code false}. */
+    /** Returns false for an absent value, and rejects any value other than {@code true} and {@code false}. */
     public static boolean of(String name, @Nullable String value) {
         if (value != null && !value.equals("true") && !value.equals("false")) {
             throw Refusal.invalidAt("", name + " is true or false");

@@ -1,5 +1,6 @@
 /**
- * What every resource shares: who asks, pages, problems, versions. Its doors are {@link Page} and {@link CallerIdentity}.
+ * The infrastructure that all REST resources share: authentication, authorization, paging, error responses and
+ * conditional requests. Start with {@link Page} and {@link CallerIdentity}.
  */
 @NullMarked
 package io.convoy.api.http;

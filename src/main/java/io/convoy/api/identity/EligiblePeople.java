@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who there is for what the move of a cluster asks of people.
+ * Checks whether token holders exist who can make the decisions that a cluster's migration needs.
  *
- * @param all everybody with a valid token
- * @param place where the cluster belongs
- * @param takesTwo whether decisions there take two people
+ * @param holders all holders of a valid token
+ * @param clusterScopes the tenant, environment and wave of the cluster
+ * @param requiresTwoPeople whether the four-eyes rule applies to the cluster
  */
 record EligiblePeople(List<Holder> all, Place place, boolean takesTwo) {
 
-    /** Why nobody can approve the plan that this person has made; empty where somebody can. */
+    /** Returns a message if no token holder can approve a plan by this author, or empty if one can. */
     Optional<String> objectionToApproval(Actor maker) {
         return objection(
                 "approve its plan",
@@ -28,7 +28,10 @@ record EligiblePeople(List<Holder> all, Place place, boolean takesTwo) {
                 Optional.of(maker).filter(one -> takesTwo));
     }
 
-    /** Why the run of a plan that this person has approved would wait for nobody; empty where it would not. */
+    /**
+     * Returns a message for the first step of the plan that no token holder can answer, or empty if all steps can be
+     * answered.
+     */
     Optional<String> objectionToRun(ChangePlan plan, Actor approver) {
         return plan.steps().stream()
                 .filter(step -> step.apply().asksPerson())
@@ -45,7 +48,11 @@ record EligiblePeople(List<Holder> all, Place place, boolean takesTwo) {
         return step.apply() instanceof GeneralStep.PointOfNoReturn;
     }
 
-    /** @param first whose word does not count here, since they have given the other one */
+    /**
+     * Returns a message if no token holder has the permission for an action.
+     *
+     * @param excludedActor the person who made the first decision and may not make the second
+     */
     private Optional<String> objection(String what, Permission permission, String role, Optional<Actor> first) {
         boolean somebody = all.stream()
                 .filter(one -> one.grants().allow(permission, place))

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decisions that take two people, in the environments that the configuration names: who had a plan made does not approve it, who
- * approved it neither starts the cluster, confirms its point of no return, nor departs from it by an override.
+ * Enforces the four-eyes rule in the configured environments. The author of a plan may not approve it. Its approver may
+ * not start the cluster, confirm the point of no return, or override a step.
  */
 @ApplicationScoped
 public class FourEyes {
@@ -46,7 +46,7 @@ public class FourEyes {
         this.caller = caller;
     }
 
-    /** Before the caller approves a plan. */
+    /** Rejects the approval if the caller created the plan or started the cluster's wave. */
     public void beforeApproval(PlanRevision plan) {
         if (!takesTwo(plan.cluster())) {
             return;
@@ -59,7 +59,7 @@ public class FourEyes {
                         "You started the wave of " + plan.cluster() + ": someone else must approve its plan"));
     }
 
-    /** Before the caller lets these clusters start. */
+    /** Rejects the start if the caller approved the plan of one of these clusters. */
     public void beforeStart(Supplier<List<ClusterName>> clusters) {
         if (environments.isEmpty()) {
             return;
@@ -75,14 +75,14 @@ public class FourEyes {
         }
     }
 
-    /** Before the caller answers a step of a run. */
+    /** Rejects the answer if the step is the point of no return and the caller approved the run's plan. */
     public void beforeAnswer(Run run, StepId step) {
         if (takesTwo(run.cluster()) && isPointOfNoReturn(run, step)) {
             refuseApprover(run, Permission.GATE_ANSWER, "confirm its point of no return");
         }
     }
 
-    /** Before the caller overrides a step of a run, waives a check or abandons the run. */
+    /** Rejects overriding a step, waiving a check or abandoning the run if the caller approved the run's plan. */
     public void beforeOverride(Run run) {
         if (takesTwo(run.cluster())) {
             refuseApprover(run, Permission.MOVE_OVERRIDE, "override, waive or abandon");

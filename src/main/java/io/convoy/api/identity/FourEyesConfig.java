@@ -4,10 +4,10 @@ import io.smallrye.config.ConfigMapping;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where decisions take two people. */
+/** The settings of the four-eyes rule, which makes decisions require two people. */
 @ConfigMapping(prefix = "convoy.four-eyes")
 interface FourEyesConfig {
 
-    /** For example {@code production}; nowhere where it is absent. */
+    /** The environments in which the rule applies, for example {@code production}. By default it applies in none. */
     Optional<Set<String>> environments();
 }

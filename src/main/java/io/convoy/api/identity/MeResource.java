@@ -13,7 +13,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Tells callers who they are to Convoy. */
+/** Returns the caller's name, roles and permissions. */
 @Path("/api/v1/me")
 @Tag(name = "Who may")
 @Blocking
@@ -26,17 +26,17 @@ class MeResource {
     }
 
     /**
-     * Somebody who asks.
+     * The identity of the caller.
      *
-     * @param name as the audit record has it
-     * @param roles for example {@code operator@environment:staging}
+     * @param name the name that appears in the audit log
+     * @param roles the caller's roles, for example {@code operator@environment:staging}
      */
     public record Me(String name, List<String> roles, List<Allowed> permissions) {}
 
     /**
-     * What somebody may do.
+     * One permission of the caller.
      *
-     * @param in {@code *}, or for example {@code tenant:acme}
+     * @param in the scopes in which it applies: {@code *}, or for example {@code tenant:acme}
      */
     public record Allowed(String permission, List<String> in) {}
 

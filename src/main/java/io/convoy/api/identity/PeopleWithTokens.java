@@ -10,7 +10,10 @@ import io.convoy.wave.admission.MissingPeople;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
-/** Names what nobody may answer before a cluster starts. Where no token is asked for, everybody may answer everything. */
+/**
+ * Reports, before a cluster starts, an approval or a step that no token holder is able to answer. If the server
+ * requires no tokens, every caller can answer everything.
+ */
 @ApplicationScoped
 class PeopleWithTokens implements MissingPeople {
 

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token.
+ * The JSON form of an API token.
  *
- * @param name the person or program that has it
- * @param roles for example {@code operator@environment:staging}; {@code operator} where it is for the whole fleet
- * @param expiresAt null where it never does
- * @param lastUsedAt to the minute; null where it was never used
- * @param token the secret itself, only in the answer to whoever has it made
+ * @param name the person or program that holds the token
+ * @param roles for example {@code operator@environment:staging}, or {@code operator} for the whole fleet
+ * @param expiresAt the expiry time, or null if the token never expires
+ * @param lastUsedAt the time of the last use to the minute, or null if the token was never used
+ * @param token the secret; present only in the response that creates or rotates the token
  */
 public record TokenBody(
         String id,

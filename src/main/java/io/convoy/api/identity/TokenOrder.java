@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who shall get a token, and what for.
+ * The request body for creating a token.
  *
- * @param name the person or program
- * @param roles for example {@code automation@tenant:acme}
- * @param expiresAt absent for never
+ * @param name the person or program that will hold the token
+ * @param roles the roles to grant, for example {@code automation@tenant:acme}
+ * @param expiresAt the expiry time; absent for a token that never expires
  */
 public record TokenOrder(
         @Nullable String name,
@@ -33,7 +33,7 @@ public record TokenOrder(
         return order;
     }
 
-    /** A token for an environment that there cannot be would let nobody see anything. */
+    /** Rejects an unknown environment, because a token scoped to it would grant access to nothing. */
     private static void checkEnvironment(String environment) {
         if (Arrays.stream(Environment.values()).noneMatch(known -> known.word().equals(environment))) {
             throw Refusal.invalidAt("/roles", "An environment is production, staging or development");

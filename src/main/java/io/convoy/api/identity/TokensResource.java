@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Tokens that Convoy has made; those of the tokens file are not among them. */
+/** Manages the tokens that Convoy has issued. Tokens from the tokens file are not included. */
 @Path("/api/v1/tokens")
 @Tag(name = "Who may")
 class TokensResource {

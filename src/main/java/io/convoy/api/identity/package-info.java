@@ -1,4 +1,4 @@
-/** Tokens, who one is, and decisions that take two people. Its door is {@link FourEyes}. */
+/** The REST resources for tokens and the caller's identity, and the four-eyes rule in {@link FourEyesPolicy}. */
 @NullMarked
 package io.convoy.api.identity;
 

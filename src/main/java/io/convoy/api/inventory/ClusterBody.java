@@ -6,11 +6,11 @@ import io.convoy.inventory.store.StoredCluster;
 import java.time.Instant;
 
 /**
- * One cluster.
+ * The JSON form of one cluster.
  *
- * @param digest of its inventory entry
+ * @param digest the digest of the cluster's inventory entry
  * @param importedAt when that entry was last changed
- * @param cluster the entry, in the inventory's own form
+ * @param cluster the entry, in the inventory format
  */
 public record ClusterBody(
         String name,

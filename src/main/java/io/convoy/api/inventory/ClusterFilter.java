@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What narrows the list of clusters down, and its order. What is empty admits all, and {@value #NONE} those that have none. */
+/**
+ * The query parameters that filter and sort the list of clusters. An empty parameter matches all clusters, and {@value
+ * #NONE} matches clusters that have no such value.
+ */
 public record ClusterFilter(
         @QueryParam("kind") @Nullable String kind,
         @QueryParam("provider") @Nullable String provider,
@@ -35,7 +38,7 @@ public record ClusterFilter(
             new ClusterFilter(null, null, null, null, null, null, null, null, null, null, null, null);
 
     ClusterQuery query() {
-        // As it is printed, region=aws/us-east-1, or by itself.
+        // The region may include its provider, as lists print it: region=aws/us-east-1.
         int slash = region == null ? -1 : region.indexOf('/');
         return new ClusterQuery(
                 given(kind).map(ClusterFilter::parse),
@@ -59,7 +62,9 @@ public record ClusterFilter(
         }
     }
 
-    /** As in waves: {@code tier=gold; region=aws/*; label:app=shop}. */
+    /**
+     * Parses {@code select}, which uses the selector syntax of waves: {@code tier=gold; region=aws/*; label:app=shop}.
+     */
     Predicate<Cluster> selection() {
         if (given(select).isEmpty()) {
             return cluster -> true;
@@ -76,7 +81,7 @@ public record ClusterFilter(
         }
     }
 
-    /** By what is known of each cluster besides its inventory entry, or is written there in one word. */
+    /** Returns the filter on environment, tier, team, version, wave and run state. */
     Predicate<ClusterSummary> facts() {
         String wanted = given(state).map(RunStates::parse).orElse(null);
         return cluster -> admits(environment, cluster.environment())

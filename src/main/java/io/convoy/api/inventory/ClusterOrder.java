@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * By what a list of clusters is sorted; clusters that are equal in it by their names.
+ * The sort order of a list of clusters. Ties are broken by name.
  *
- * @param descending written as a minus: {@code sort=-size}
+ * @param descending whether the order is reversed, which is written as a minus: {@code sort=-size}
  */
 record ClusterOrder(Key key, boolean descending) {
 
     static final ClusterOrder BY_NAME = new ClusterOrder(Key.NAME, false);
 
-    /** What clusters can be sorted by. */
+    /** The columns by which clusters can be sorted. */
     public enum Key {
         NAME(Comparator.comparing(ClusterSummary::name)),
         KIND(Comparator.comparing(ClusterSummary::kind).thenComparing(ClusterSummary::version)),
@@ -30,7 +30,7 @@ record ClusterOrder(Key key, boolean descending) {
         WAVE(Comparator.comparing(cluster -> String.valueOf(cluster.wave()))),
         STATE(Comparator.comparing(ClusterSummary::state));
 
-        // It has no state.
+        // The comparators are stateless.
         @SuppressWarnings("ImmutableEnumChecker")
         private final Comparator<ClusterSummary> comparator;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where each cluster stands in the program. */
+/** Looks up the wave and the latest run state of each cluster. */
 final class ClusterProgress {
 
     static final String NOT_STARTED = "NOT_STARTED";
@@ -17,7 +17,11 @@ final class ClusterProgress {
     private final Map<ClusterName, String> waves = new HashMap<>();
     private final Map<ClusterName, String> states = new HashMap<>();
 
-    /** @param runs the newest of each cluster */
+    /**
+     * Indexes the waves and run states by cluster.
+     *
+     * @param runs the latest run of each cluster
+     */
     ClusterProgress(List<Member> members, Collection<Run> runs) {
         members.forEach(member -> waves.put(member.cluster(), member.wave().name()));
         runs.forEach(run -> states.put(run.cluster(), run.state().word()));

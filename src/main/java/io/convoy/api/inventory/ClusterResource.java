@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The clusters of the inventory. */
+/** Serves the clusters of the inventory. */
 @Path("/api/v1/clusters")
 @Tag(name = "Inventory")
 class ClusterResource {

@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster in a list.
+ * One row of the list of clusters.
  *
- * @param regions where it stands today, as {@code provider/region}
- * @param nodes how many it has today
- * @param dataSize bytes, replicas included; null where nobody has said
- * @param strategy how it shall be moved; null where it shall not
- * @param wave the wave that it is in; null where it is in none
- * @param state of its newest run, or NOT_STARTED
+ * @param regions the cluster's current regions, as {@code provider/region}
+ * @param nodes the current number of nodes
+ * @param dataSize the size in bytes, including replicas; null if the inventory does not state it
+ * @param strategy the migration strategy, or null if the cluster has no target
+ * @param wave the cluster's wave, or null if it is in none
+ * @param state the state of the latest run, or NOT_STARTED
  */
 public record ClusterSummary(
         String name,
@@ -32,7 +32,7 @@ public record ClusterSummary(
         @Nullable String wave,
         String state) {
 
-    /** Whose cluster it is; null where nobody has said. */
+    /** The owner of a cluster. A field is null if the inventory does not state it. */
     public record Owner(@Nullable String team, @Nullable String contact) {}
 
     static ClusterSummary of(Cluster cluster, ClusterProgress progress) {

@@ -6,7 +6,7 @@ import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Finds the cluster that a path names. */
+/** Looks up the cluster that a request path names, and rejects the request with 404 if there is none. */
 @ApplicationScoped
 public class Clusters {
 

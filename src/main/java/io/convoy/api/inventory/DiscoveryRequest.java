@@ -6,12 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which running cluster to read.
+ * The request body that names a running cluster to discover.
  *
- * @param address {@code cassandra://HOST:PORT} or {@code kafka://HOST:PORT} of one of its nodes, or {@code kubernetes} for all
- *     K8ssandraClusters there
- * @param credentials where the server finds {@code user:password}, such as {@code env:ORDERS_CQL}; never the words themselves
- * @param access what else lets Convoy in, in the keys of an inventory's {@code access}: {@code securityProtocol},
+ * @param address {@code cassandra://HOST:PORT} or {@code kafka://HOST:PORT} of one node, or {@code kubernetes} for all
+ *     K8ssandraClusters
+ * @param credentials a secret reference to {@code user:password}, such as {@code env:ORDERS_CQL}; never the secret
+ *     itself
+ * @param access further connection settings, with the keys of an inventory's {@code access}: {@code securityProtocol},
  *     {@code saslMechanism}, {@code trustStore} and so on
  */
 record DiscoveryRequest(

@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Reads running clusters into inventory files. */
+/** Reads running clusters and returns them as inventory files. */
 @Path("/api/v1/inventory/discoveries")
 @Tag(name = "Inventory")
 class DiscoveryResource {
@@ -40,7 +40,7 @@ class DiscoveryResource {
     public String yaml(@Nullable DiscoveryRequest request) {
         Fleet fleet = discovered(request);
         String comments = discoveries.warnings(request == null ? "" : request.where(), fleet).stream()
-                // A node's own words must not end the comment.
+                // A warning may quote a node, whose text must not break out of the YAML comment.
                 .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
                 .collect(Collectors.joining());
         return comments + InventoryExport.yaml(fleet);

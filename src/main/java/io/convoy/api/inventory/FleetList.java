@@ -8,7 +8,7 @@ import io.convoy.wave.people.Programs;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** The clusters that the caller may see, with where each stands in the program. */
+/** Lists the clusters that the caller may see, each with its wave and run state. */
 @ApplicationScoped
 public class FleetList {
 
@@ -19,7 +19,10 @@ public class FleetList {
 
     private volatile Read read = new Read(-1, List.of());
 
-    /** The clusters of one version of the inventory: ten thousand documents are not fetched for each page. */
+    /**
+     * The clusters of one inventory version, cached so that each page request does not load up to ten thousand
+     * documents.
+     */
     private record Read(long version, List<Cluster> clusters) {}
 
     FleetList(InventoryStore inventory, Programs programs, Runs runs, CallerRights rights) {
@@ -30,7 +33,7 @@ public class FleetList {
     }
 
     public List<ClusterSummary> find(ClusterFilter filter) {
-        // A filter that cannot be read is refused also where there is no cluster to ask about it.
+        // The filter is parsed first, so that an invalid one is rejected even if there are no clusters.
         var facts = filter.facts();
         var order = filter.order().comparator();
         ClusterProgress progress = progress();

@@ -10,7 +10,7 @@ import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** What imports have changed about a cluster. */
+/** Lists the changes that inventory imports made to a cluster. */
 @Path("/api/v1/clusters/{name}/history")
 @Tag(name = "Inventory")
 class HistoryResource {

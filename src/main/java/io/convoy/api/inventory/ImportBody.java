@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an import did, or would do.
+ * The result of an import or of its dry run.
  *
- * @param added names of clusters that were not stored
- * @param removed names of the fleet's clusters that are no longer in the file, with {@code prune=true}
- * @param missing the same without: they stay
- * @param unchanged how many stay as they are
- * @param facts what the added, removed and missing ones are, in a few words each
- * @param recognisedAs what each file was taken for, by what is in it
+ * @param added the names of clusters that were not stored before
+ * @param removed the names of the fleet's clusters that the files no longer contain, with {@code prune=true}
+ * @param missing the names of such clusters without {@code prune=true}; they are kept
+ * @param unchanged the number of unchanged clusters
+ * @param facts a short description of each added, removed and missing cluster
+ * @param recognisedAs the format that was detected for each file
  * @param understood what was found in the files
- * @param guessed what they do not say in so many words, with its line
- * @param left what of the files was not taken over and is no mistake, with its line
- * @param questions what no file says and people know
+ * @param guessed the values that were inferred, each with its line
+ * @param left the valid content that was not imported, each with its line
+ * @param questions the information that no file contains and that an operator must supply
  */
 public record ImportBody(
         String fleet,
@@ -52,7 +52,7 @@ public record ImportBody(
         questions = List.copyOf(questions);
     }
 
-    /** A cluster of which some facts are new. */
+    /** A cluster of which the import changed some fields. */
     public record Changed(String name, List<Fact> facts) {
         public Changed {
             facts = List.copyOf(facts);
@@ -60,11 +60,11 @@ public record ImportBody(
     }
 
     /**
-     * One fact.
+     * One changed field.
      *
-     * @param fact where, for example {@code datacenters.dc_old.racks.us-east-1a.nodes}
-     * @param before null when it is new
-     * @param after null when it is gone
+     * @param fact the path of the field, for example {@code datacenters.dc_old.racks.us-east-1a.nodes}
+     * @param before the old value, or null if the field is new
+     * @param after the new value, or null if the field was removed
      */
     public record Fact(
             String fact, @Nullable String before, @Nullable String after) {

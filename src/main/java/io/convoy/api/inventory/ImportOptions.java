@@ -9,12 +9,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How files are imported.
+ * The query parameters of an import.
  *
- * @param format what they are; else their content decides
- * @param fleet the name of the fleet of files that cannot name it
- * @param prune whether clusters that the files lack are removed
- * @param confirm how many that are
+ * @param format the format of the files; if absent, it is detected from their content
+ * @param fleet the fleet name for formats that cannot state one
+ * @param prune whether clusters that the files do not contain are removed
+ * @param confirm the number of clusters that the caller expects to be removed
  */
 record ImportOptions(
         @QueryParam("format") @Nullable String format,
@@ -35,10 +35,13 @@ record ImportOptions(
         return Optional.ofNullable(fleet);
     }
 
-    /** The same, where what is read is answered and not stored. */
+    /**
+     * Returns the fleet name for a request that converts files without storing them. Rejects the request unless it sets
+     * {@code dryRun=true}.
+     */
     Optional<String> forReadingOnly() {
         if (!isDryRun()) {
-            throw Refusal.invalidAt("", "A file as the answer stores nothing: say so, dryRun=true");
+            throw Refusal.invalidAt("", "A request for the converted file stores nothing: add dryRun=true");
         }
         return fleetName();
     }

@@ -14,7 +14,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
 
-/** The caller's imports, be it over the API or in the console. */
+/** Runs inventory imports on behalf of the caller, for the API and the console. */
 @ApplicationScoped
 public class ImportOrders {
 

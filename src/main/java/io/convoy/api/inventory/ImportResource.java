@@ -21,7 +21,7 @@ import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
-/** Takes inventory files in. */
+/** Imports inventory files, or converts them to Convoy's inventory format. */
 @Path("/api/v1/inventory/imports")
 @Tag(name = "Inventory")
 class ImportResource {

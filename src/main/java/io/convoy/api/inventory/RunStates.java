@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The states by which lists are filtered; a word that is none would find nothing and say so of nobody. */
+/**
+ * The state names by which lists can be filtered. An unknown name is rejected, because it would silently match nothing.
+ */
 public final class RunStates {
 
     private static final List<String> KNOWN = List.of(
@@ -23,12 +25,12 @@ public final class RunStates {
 
     private RunStates() {}
 
-    /** Those of runs themselves. */
+    /** Returns the states that a run can have, which are all except NOT_STARTED. */
     public static List<String> ofRuns() {
         return KNOWN.subList(1, KNOWN.size());
     }
 
-    /** In any case; absent where nobody asks for one. */
+    /** Returns the state name in upper case, or null if the text is null. The case of the text is ignored. */
     public static @Nullable String parse(@Nullable String given) {
         if (given == null) {
             return null;

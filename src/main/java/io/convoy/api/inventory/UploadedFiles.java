@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a form. */
+/** Converts the files of a multipart form to import sources. */
 final class UploadedFiles {
 
     private UploadedFiles() {}
@@ -34,7 +34,7 @@ final class UploadedFiles {
         }
     }
 
-    /** Its last part: the folders of whoever sends it are nobody's concern. */
+    /** Returns the upload's file name without the client's directories, which are private to the client. */
     private static String name(FileUpload upload) {
         String name = Optional.ofNullable(upload.fileName()).orElse("");
         return name.replaceFirst(".*[/\\\\]", "");

@@ -1,4 +1,7 @@
-/** Clusters over HTTP. Its door is {@link Clusters}. */
+/**
+ * The REST resources for clusters, imports and discovery. Other resources look up clusters through {@link
+ * ClusterLookup}.
+ */
 @NullMarked
 package io.convoy.api.inventory;
 

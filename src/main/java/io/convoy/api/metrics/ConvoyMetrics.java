@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Convoy's own figures. Whichever instance is asked answers for all that share its database. */
+/** Registers Convoy's own metrics. Every instance reports the values for all instances that share its database. */
 @Singleton
 class ConvoyMetrics implements MeterBinder {
 
@@ -39,7 +39,10 @@ class ConvoyMetrics implements MeterBinder {
         this.setAside = setAside;
     }
 
-    /** All that is asked of the database: one that is away is waited for once. */
+    /**
+     * All values that the metrics need from the database. They are read together, so that an unavailable database
+     * causes only one timeout.
+     */
     private record Reading(
             RunStatistics.Figures runs,
             List<SubscriberReport> webhooks,
@@ -73,16 +76,16 @@ class ConvoyMetrics implements MeterBinder {
                         "convoy.looks",
                         lately,
                         known -> known.figure(reading -> reading.runs().of("polls", "")))
-                .description("Looks taken at runs")
+                .description("Polls of runs")
                 .register(registry);
-        gauge("convoy.lateness", "For how long the run that waits longest has been due", reading -> reading.runs()
+        gauge("convoy.lateness", "How long the most overdue run has been due", reading -> reading.runs()
                         .of("lateness", ""))
                 .baseUnit("seconds")
                 .register(registry);
-        gauge("convoy.holds", "Holds that stand", Reading::holds).register(registry);
+        gauge("convoy.holds", "Active holds", Reading::holds).register(registry);
         gauge("convoy.limits.reached", "Limits under which nothing more can start", Reading::limitsReached)
                 .register(registry);
-        gauge("convoy.unreadable", "Things in the database that cannot be read and are set aside", Reading::unreadable)
+        gauge("convoy.unreadable", "Database rows that cannot be read and are skipped", Reading::unreadable)
                 .register(registry);
         webhooks(registry);
     }
@@ -90,7 +93,7 @@ class ConvoyMetrics implements MeterBinder {
     private void webhooks(MeterRegistry registry) {
         gauge(
                         "convoy.webhooks.waiting",
-                        "Events that subscribers have not taken yet",
+                        "Events that have not been delivered to subscribers yet",
                         reading -> reading.webhooks().stream()
                                 .mapToLong(SubscriberReport::backlog)
                                 .sum())

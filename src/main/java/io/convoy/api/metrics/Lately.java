@@ -9,8 +9,8 @@ import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
 
 /**
- * What is worked out once for all figures of one reading. What cannot be worked out is not tried again for each of them: they are no
- * numbers then, and whoever reads them gets all others, be the database away.
+ * Caches one reading for ten seconds, so that all metrics of a scrape share it. A failed reading is cached too: its
+ * metrics are NaN, and the scrape still returns all other metrics while the database is unavailable.
  */
 final class Lately<T> {
 
@@ -42,11 +42,11 @@ final class Lately<T> {
         try {
             return Optional.of(source.get());
         } catch (RuntimeException e) {
-            // Of a database that is away, others tell.
+            // An unavailable database is logged at debug level only, because other components report it.
             LOG.logf(
                     DatabaseTrouble.in(e).isPresent() ? Level.DEBUG : Level.WARN,
                     e,
-                    "Convoy's figures are not known now");
+                    "Convoy's metrics could not be read");
             return Optional.empty();
         }
     }

@@ -1,4 +1,4 @@
-/** What Prometheus reads at {@code /q/metrics}. Nobody imports it: the container finds what is in it. */
+/** The metrics that Prometheus scrapes at {@code /q/metrics}. The container discovers these beans. */
 @NullMarked
 package io.convoy.api.metrics;
 

@@ -3,7 +3,7 @@ package io.convoy.api.plans;
 import io.convoy.plan.review.Approval;
 import java.time.Instant;
 
-/** Somebody's word that a plan may be run. */
+/** The JSON form of a reviewer's approval of one plan revision. */
 public record ApprovalBody(String cluster, int revision, String digest, String comment, String by, Instant at) {
 
     static ApprovalBody of(Approval approval) {

@@ -5,9 +5,9 @@ import io.convoy.base.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The approval of a plan.
+ * The request body for approving a plan.
  *
- * @param digest of the plan that was reviewed, {@code sha256:} and 64 hexadecimal digits
+ * @param digest the digest of the reviewed plan: {@code sha256:} and 64 hexadecimal digits
  */
 record ApprovalRequest(@Nullable String digest, @Nullable String comment) {
 

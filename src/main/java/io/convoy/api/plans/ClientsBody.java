@@ -3,10 +3,10 @@ package io.convoy.api.plans;
 import java.util.List;
 
 /**
- * Who uses a cluster at this moment.
+ * The clients that currently use a cluster.
  *
- * @param known false where Convoy cannot reach the cluster, or cannot ask clusters of its kind
- * @param clients one line each
+ * @param known false if Convoy cannot reach the cluster or cannot list the clients of this kind of cluster
+ * @param clients one line of description per client
  */
 public record ClientsBody(String cluster, boolean known, List<String> clients) {
 

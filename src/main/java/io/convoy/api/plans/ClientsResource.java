@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Who would notice if something went wrong: what a reviewer wants to know before approving. */
+/** Lists a cluster's current clients, so that a reviewer sees which applications a migration could affect. */
 @Path("/api/v1/clusters/{name}/clients")
 @Tag(name = "Plans")
 class ClientsResource {

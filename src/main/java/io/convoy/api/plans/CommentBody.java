@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A comment on a plan.
+ * The JSON form of a comment on a plan.
  *
- * @param step that it is about; absent for the whole plan
- * @param resolution absent while it is open
+ * @param step the step that the comment refers to; absent for the whole plan
+ * @param resolution absent while the comment is open
  */
 record CommentBody(
         long id,
@@ -21,7 +21,7 @@ record CommentBody(
         Instant at,
         Optional<ResolutionBody> resolution) {
 
-    /** Who resolved it, when, and in which words. */
+    /** The resolution of a comment: its author, time and answer. */
     public record ResolutionBody(String by, Instant at, String answer) {}
 
     static CommentBody of(PlanComment comment) {

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What people ask and say of a cluster's plans. */
+/** Manages the review comments on a cluster's plans. */
 @Path("/api/v1/clusters/{name}/comments")
 @Tag(name = "Plans")
 class CommentsResource {
@@ -41,17 +41,17 @@ class CommentsResource {
     }
 
     /**
-     * A new comment.
+     * The request body for a new comment.
      *
-     * @param revision that was read; the latest one where it is absent
-     * @param step that it is about; the whole plan where it is absent
+     * @param revision the plan revision that the comment refers to; the latest if absent
+     * @param step the step that the comment refers to; the whole plan if absent
      */
     public record CommentOrder(
             @Nullable String revision,
             @Nullable String step,
             @Nullable String text) {}
 
-    /** What is said when a comment is settled. */
+    /** The request body for resolving a comment. */
     public record Answer(@Nullable String answer) {}
 
     @GET

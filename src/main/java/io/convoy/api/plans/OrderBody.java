@@ -5,10 +5,10 @@ import io.convoy.provision.files.OrderDocument;
 import io.convoy.provision.orders.PlanOrders.PlannedOrder;
 
 /**
- * An order, and where it comes from.
+ * A provisioning order with the plan revision and step that it comes from.
  *
+ * @param blocked whether the plan has blockers, in which case the order may be incomplete
  * @param action {@code start}, or {@code reconfigure} for a node that an earlier step has started
- * @param blocked whether the plan has blockers, so that the order may be incomplete
  */
 public record OrderBody(
         int planRevision,

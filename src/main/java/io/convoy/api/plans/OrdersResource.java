@@ -15,7 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The orders for a cluster's new nodes. */
+/** Lists the provisioning orders for a cluster's new nodes. */
 @Path("/api/v1/clusters/{name}/orders")
 @Tag(name = "Plans")
 class OrdersResource {

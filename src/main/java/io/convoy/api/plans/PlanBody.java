@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A revision of a cluster's change plan.
+ * The JSON form of one revision of a cluster's change plan.
  *
- * @param digest of the plan's YAML, which an approval names
- * @param approval the one that stands for this revision; null where none does
- * @param plan the plan, the same tree as its YAML
+ * @param digest the digest of the plan's YAML, to which an approval refers
+ * @param approval the active approval of this revision, or null if there is none
+ * @param plan the plan, with the same structure as its YAML
  */
 public record PlanBody(
         String cluster,

@@ -7,9 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one revision has changed compared with another.
+ * The differences between two revisions of a plan.
  *
- * @param fields outside of steps, facts and findings
+ * @param against the revision that {@code revision} is compared with
+ * @param fields the changes outside of steps, facts and findings
  */
 public record PlanDifferenceBody(
         int revision,
@@ -20,10 +21,10 @@ public record PlanDifferenceBody(
         List<FindingChange> findings) {
 
     /**
-     * One value.
+     * One changed value.
      *
-     * @param then as JSON, null where it was not there
-     * @param now as JSON, null where it is gone
+     * @param then the old value as JSON, or null if it was absent
+     * @param now the new value as JSON, or null if it was removed
      */
     public record Field(
             String pointer, @Nullable String then, @Nullable String now) {
@@ -34,7 +35,7 @@ public record PlanDifferenceBody(
         }
     }
 
-    /** One step; kind is ADDED, REMOVED or CHANGED, and only a changed one has fields. */
+    /** The change of one step. The kind is ADDED, REMOVED or CHANGED; only a changed step has fields. */
     public record StepChange(String kind, String id, String title, List<Field> fields) {
 
         static StepChange of(PlanDifference.StepChange change) {
@@ -46,7 +47,7 @@ public record PlanDifferenceBody(
         }
     }
 
-    /** One fact; weight is INFORMATIVE, REVIEW or BINDING. */
+    /** The change of one fact that the plan relies on. The weight is INFORMATIVE, REVIEW or BINDING. */
     public record FactDifference(
             String name, @Nullable String then, @Nullable String now, String weight) {
 

@@ -32,7 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The change plans of one cluster. */
+/** Creates, serves, compares and approves the change plans of one cluster. */
 @Path("/api/v1/clusters/{name}/plans")
 @Tag(name = "Plans")
 class PlanResource {

@@ -4,9 +4,9 @@ import io.convoy.plan.review.PlanRevision;
 import java.time.Instant;
 
 /**
- * A revision of a cluster's change plan in a list.
+ * One row of the list of a cluster's plan revisions.
  *
- * @param blocked whether it cannot be approved as the cluster is
+ * @param blocked whether the plan has a blocking finding, which prevents its approval
  */
 public record PlanSummary(
         int revision, String digest, Instant createdAt, String createdBy, int steps, boolean blocked) {

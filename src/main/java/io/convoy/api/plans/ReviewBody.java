@@ -11,11 +11,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan in words, with what was approved and said of it. Texts may hold {@code `code`} and {@code *emphasis*}.
+ * A plan as readable text, with its approval and comments. Texts may contain {@code `code`} and {@code *emphasis*}.
  *
- * @param approval that stands for the cluster, perhaps of another revision; null where none does
- * @param openComments that have to be resolved before the plan can be approved
- * @param effectsOnClients what clients notice
+ * @param approval the cluster's active approval, which may be of another revision; null if there is none
+ * @param openComments the number of comments that must be resolved before the plan can be approved
+ * @param effectsOnClients what clients will notice during the migration
  */
 record ReviewBody(
         String cluster,
@@ -34,15 +34,16 @@ record ReviewBody(
         List<String> effectsOnClients,
         List<String> notProtectedFrom) {
 
-    /** Steps that belong together. */
+    /** One phase of the plan with its steps. */
     public record PhaseBody(int number, String name, Duration expected, List<StepBody> steps) {}
 
     /**
-     * One step.
+     * One step of the plan.
      *
-     * @param command what somebody types who does it without Convoy
-     * @param undo the state that its undo brings about; absent where it has none, and {@code undoNote} says why
-     * @param approved whether it is in the approved revision as it is here
+     * @param command the command with which an operator would do the step without Convoy
+     * @param undo the state after the step's undo; absent if the step has no undo, in which case {@code undoNote} says
+     *     why
+     * @param approved whether the approved revision contains the same step
      */
     public record StepBody(
             String id,

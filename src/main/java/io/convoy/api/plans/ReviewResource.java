@@ -11,7 +11,7 @@ import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** A plan as its reviewer reads it. */
+/** Serves a plan revision in the readable form for reviewers. */
 @Path("/api/v1/clusters/{name}/plans/{revision}/review")
 @Tag(name = "Plans")
 class ReviewResource {

@@ -1,4 +1,4 @@
-/** Plans and approvals over HTTP. Nobody imports it: the container finds what is in it. */
+/** The REST resources for plans, approvals and review comments. The container discovers them. */
 @NullMarked
 package io.convoy.api.plans;
 

@@ -9,20 +9,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What needs somebody now, as far as the caller may know of it. */
+/** The action items that currently need an operator, limited to those that the caller may see. */
 public record AgendaBody(Standings standings, List<Item> items) {
 
     private static final int NAMED = 10;
 
     /**
-     * One thing that waits for somebody.
+     * One action item.
      *
      * @param kind ANSWER, ACT, REPAIR, RESUME, REVIEW, PLAN, WAVE, HOLD, PROGRAM or WEBHOOK
-     * @param instructions what to do by hand, in full
-     * @param clusters the first of those that it is about
-     * @param count how many they are
-     * @param heldUp how many clusters cannot start before
-     * @param work how long their moves take, one after the other where they wait for each other
+     * @param act what the operator has to do
+     * @param instructions the full manual instructions
+     * @param clusters the first ten clusters that the item concerns
+     * @param count the total number of clusters that it concerns
+     * @param heldUp the number of clusters that cannot start until the item is done
+     * @param work the duration of their migrations, added up where they wait for each other
      */
     public record Item(
             String kind,

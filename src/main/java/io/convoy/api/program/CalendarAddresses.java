@@ -15,13 +15,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes addresses for the calendar programs of people: they show what their owner may see, and allow nothing else. */
+/**
+ * Issues calendar feed URLs. A URL contains a token that shows its owner's part of the calendar and allows nothing
+ * else.
+ */
 @ApplicationScoped
 public class CalendarAddresses {
 
     private static final int YEAR_DAYS = 365;
 
-    /** Every reader may make them, so there must be an end. */
+    /** The number of feeds is limited, because every caller with read access may create them. */
     private static final int MOST_EACH = 10;
 
     private final Tokens tokens;
@@ -34,10 +37,13 @@ public class CalendarAddresses {
         this.clock = clock;
     }
 
-    /** Where a calendar program finds the calendar; its token is shown only here. */
+    /** The URL of a calendar feed. Its token is shown only in this response. */
     public record Feed(String address, String token, Instant expiresAt) {}
 
-    /** For the caller, whose oldest address ends if they have {@value #MOST_EACH} already. */
+    /**
+     * Issues a feed for the caller, and revokes the caller's oldest feed if there are already {@value
+     * #MAX_FEEDS_PER_PERSON}.
+     */
     public Feed create(UriInfo uri) {
         List<String> roles = caller.grants().scopes(Permission.FLEET_READ).stream()
                 .map(scope -> Role.CALENDAR.word() + "@" + scope)

@@ -24,7 +24,7 @@ import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Windows, freezes and expected moves, for people and for the calendars that they subscribe with. */
+/** Serves windows, freezes and expected migrations as JSON and as an iCalendar feed. */
 @Path("/api/v1/calendar")
 @Blocking
 class CalendarResource {
@@ -68,7 +68,7 @@ class CalendarResource {
     public String feed(@QueryParam("token") @Nullable String token) {
         boolean forCalendars = caller.grants().all().stream().allMatch(grant -> grant.role() == Role.CALENDAR);
         if (token != null && !forCalendars) {
-            throw Refusal.conflict("Only tokens of the role calendar may stand in an address: others would be in logs");
+            throw Refusal.conflict("Only tokens of the role calendar are allowed in a URL, because URLs appear in logs");
         }
         Instant now = clock.instant();
         return CalendarFeed.of(timelines.days(new Span(now.minus(BACK), now.plus(AHEAD))), now);

@@ -16,7 +16,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Leaves one cluster out of the program, or takes it up again. */
+/** Skips one cluster of the program, or starts a skipped or rolled-back cluster again. */
 @Path("/api/v1/clusters/{name}")
 @Blocking
 class ChoiceResource {
@@ -33,10 +33,10 @@ class ChoiceResource {
         this.fourEyes = fourEyes;
     }
 
-    /** Why. */
+    /** The request body for skipping a cluster. */
     public record SkipOrder(@Nullable String reason) {}
 
-    /** 409 while it moves and once it has moved. */
+    /** Skips the cluster. Answers 409 during and after its migration. */
     @POST
     @Needs(Permission.MOVE_STOP)
     @Path("/skip")
@@ -49,7 +49,9 @@ class ChoiceResource {
         choices.skip(name, order.reason(), caller.actor());
     }
 
-    /** Goes again with the plan that is approved for it; 409 unless it is skipped or was rolled back. */
+    /**
+     * Starts the cluster again with its approved plan. Answers 409 unless the cluster is skipped or was rolled back.
+     */
     @POST
     @Needs(Permission.MOVE_START)
     @Path("/retry")

@@ -10,10 +10,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Keeps names and counts of clusters from callers who may not see them, also where these are why others wait. */
+/**
+ * Removes the names and counts of clusters that the caller may not see from responses, including from the reasons why
+ * other clusters wait.
+ */
 final class Discretion {
 
-    /** Reasons that tell of nothing but the cluster itself, its wave and its plan. */
+    /**
+     * The kinds of withhold reason that mention only the cluster itself, its wave and its plan, and so need no
+     * redaction.
+     */
     private static final Set<String> OF_ITS_OWN = Set.of(
             "WAVE_STANDS",
             "JOINED_LATER",
@@ -30,7 +36,7 @@ final class Discretion {
 
     private Discretion() {}
 
-    /** Such a caller's part of a wave. */
+    /** Returns the wave with only the clusters that the caller may see, and with their wait reasons redacted. */
     static WaveReport part(WaveReport wave, CallerRights rights) {
         return new WaveReport(
                 wave.name(),
@@ -44,7 +50,10 @@ final class Discretion {
                         .toList());
     }
 
-    /** Such a caller's part of the program on an axis of time: nothing that concerns all, and windows that are for everybody. */
+    /**
+     * Returns the caller's part of the timeline. A caller who may not see the whole fleet gets no forecast of the
+     * program or its waves, and only the windows and freezes that apply to all clusters.
+     */
     static Timeline part(Timeline timeline, CallerRights rights) {
         if (rights.seeAll()) {
             return timeline;
@@ -91,15 +100,15 @@ final class Discretion {
                 : new Waits(waits.kind(), CallerRights.KEPT, waits.expectedRelease());
     }
 
-    /** That there is one, and until when; neither why nor how many others it keeps still. */
+    /** Returns the hold without its reason and without the number of other clusters that it affects. */
     static HoldView discreet(HoldView hold) {
         return new HoldView(hold.scope(), 1, CallerRights.KEPT, hold.until(), hold.setBy(), hold.setAt());
     }
 
     /**
-     * The same of an explanation.
+     * Returns the explanation with its reason redacted if that may mention other clusters.
      *
-     * @param told what a run's own reason becomes: it may still be that of a hold which has gone meanwhile
+     * @param reasonRedactor redacts the run's own reason, which may still quote a hold that has since been removed
      */
     static Explanation discreet(Explanation why, UnaryOperator<String> told) {
         boolean own = why.keptBy().filter(kind -> !OF_ITS_OWN.contains(kind)).isEmpty();

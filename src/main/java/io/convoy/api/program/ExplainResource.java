@@ -10,7 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Why a cluster is or is not moving. */
+/** Explains why a cluster is or is not being migrated. */
 @Path("/api/v1/clusters/{name}/explain")
 @Blocking
 class ExplainResource {

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When the program is likely to end.
+ * The forecast of when the program will end.
  *
- * @param criticalChain who waits for whom until the end, when every step takes what is expected
- * @param runs how many programs were simulated
- * @param unfinished in how many of them some cluster never ended
- * @param left clusters that would never end as things are, and what keeps them
+ * @param criticalChain the chain of waits that determines the end, if every step takes its expected time
+ * @param runs the number of simulations
+ * @param unfinished the number of simulations in which some cluster never finished
+ * @param left the clusters that would never finish under current conditions, each with the reason
  */
 public record ForecastBody(
         Finish end,
@@ -24,7 +24,7 @@ public record ForecastBody(
         int unfinished,
         Map<String, String> left) {
 
-    /** The instant with a probability of 50, 80 and 90 %, or {@code never}. */
+    /** The P50, P80 and P90 of an end time. Each is an instant or {@code never}. */
     public record Finish(String p50, String p80, String p90) {
         static Finish of(Forecasts.Finish finish) {
             return new Finish(text(finish.p50()), text(finish.p80()), text(finish.p90()));

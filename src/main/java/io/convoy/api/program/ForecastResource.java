@@ -8,7 +8,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** When the program is likely to end. */
+/** Serves the forecast of when the program will end. */
 @Path("/api/v1/forecast")
 @Blocking
 class ForecastResource {

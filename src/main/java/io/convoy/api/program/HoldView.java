@@ -6,9 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A hold that stands; {@code until} is absent where somebody must let go.
+ * The JSON form of an active hold.
  *
- * @param clusters how many it keeps still
+ * @param clusters the number of clusters that the hold pauses
+ * @param until the end of the hold; absent if it lasts until it is removed
  */
 public record HoldView(
         String scope, long clusters, String reason, Optional<Instant> until, String setBy, Instant setAt) {

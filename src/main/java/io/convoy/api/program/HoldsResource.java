@@ -22,7 +22,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Holds: {@code program}, {@code wave:NAME}, {@code cluster:NAME} or {@code region:PROVIDER/REGION} stays still. */
+/**
+ * Lists, sets and removes holds. A hold pauses one scope: {@code program}, {@code wave:NAME}, {@code cluster:NAME} or
+ * {@code region:PROVIDER/REGION}.
+ */
 @Path("/api/v1/holds")
 @Blocking
 class HoldsResource {
@@ -37,7 +40,7 @@ class HoldsResource {
         this.rights = rights;
     }
 
-    /** Why, and until when. */
+    /** The request body for setting a hold: its reason and optional end. */
     public record HoldOrder(
             @Nullable String reason, @Nullable Instant until) {}
 
@@ -53,7 +56,10 @@ class HoldsResource {
                 null);
     }
 
-    /** What is held beyond one cluster has reasons, and a number of clusters, that are not for everybody. */
+    /**
+     * Returns whether the caller may see a hold in full. A hold on more than one cluster requires access to the whole
+     * fleet, because its reason and cluster count concern other tenants.
+     */
     static boolean isVisible(HoldScope scope, CallerRights rights) {
         return rights.seeAll() || scope.cluster().filter(rights::see).isPresent();
     }
@@ -80,7 +86,7 @@ class HoldsResource {
                 caller.actor()));
     }
 
-    /** 204, also when there was none. */
+    /** Removes the hold. Answers 204 even if there was none. */
     @DELETE
     @Needs(Permission.MOVE_START)
     @Path("/{scope: .+}")

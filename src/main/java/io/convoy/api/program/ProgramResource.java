@@ -38,7 +38,10 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The program: limits, windows, freezes, waves, dependencies and failure thresholds, as {@code docs/program.md} describes. */
+/**
+ * Serves and replaces the program: its limits, windows, freezes, waves, dependencies and failure thresholds. See {@code
+ * docs/program.md}.
+ */
 @Path("/api/v1/program")
 @Blocking
 class ProgramResource {

@@ -11,7 +11,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** How far the program is. */
+/** Serves the progress of each wave and the usage of each limit. */
 @Path("/api/v1/program/progress")
 @Blocking
 class ProgressResource {

@@ -5,7 +5,7 @@ import io.convoy.wave.today.Matter;
 import io.convoy.wave.today.Today;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** What needs somebody now, without what the caller may not see; for the API and for the console. */
+/** Lists the action items that the caller may see, for the API and the console. */
 @ApplicationScoped
 public class SeenAgenda {
 
@@ -27,7 +27,10 @@ public class SeenAgenda {
                         .toList());
     }
 
-    /** What is about several clusters is for those who see them all. */
+    /**
+     * Returns whether the caller may see an item. An item that does not belong to a run requires access to the whole
+     * fleet.
+     */
     private boolean isSeen(Matter matter) {
         return rights.seeAll()
                 || (matter.run().isPresent() && matter.clusters().stream().allMatch(rights::see));

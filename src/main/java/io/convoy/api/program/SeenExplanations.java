@@ -7,7 +7,10 @@ import io.convoy.wave.people.Explanation;
 import io.convoy.wave.people.Explanations;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Why a cluster is or is not moving, in words that the caller may read; for the API and for the console. */
+/**
+ * Explains why a cluster is or is not being migrated, without details that the caller may not see. The API and the
+ * console share it.
+ */
 @ApplicationScoped
 public class SeenExplanations {
 

@@ -12,14 +12,20 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
 
-/** The program on an axis of time, without what the caller may not see; for the API and for the console. */
+/**
+ * Provides the program's timeline and calendar without the parts that the caller may not see. The API and the console
+ * share it.
+ */
 @ApplicationScoped
 public class SeenTimeline {
 
-    /** So long a caller waits for the first forecast of a changed program. */
+    /** How long a request waits for the first forecast after the program has changed. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** Those who ask for the end only ask often. */
+    /**
+     * How long a request for only the program's end waits for a forecast. It is short, because such requests are
+     * frequent.
+     */
     private static final Duration LITTLE_PATIENCE = Duration.ofMillis(300);
 
     private final Timelines timelines;
@@ -36,12 +42,14 @@ public class SeenTimeline {
         return Discretion.part(timelines.present(view, PATIENCE), rights);
     }
 
-    /** When the program is expected to have ended; unknown to those who do not see all of it. */
+    /** Returns the expected end of the program, or UNKNOWN if the caller may not see the whole fleet. */
     public Timeline.Outcome end() {
         return rights.seeAll() ? timelines.end(LITTLE_PATIENCE) : Timeline.Outcome.UNKNOWN;
     }
 
-    /** Of clusters that the caller may see, and what concerns everybody. */
+    /**
+     * Returns the calendar entries of the clusters that the caller may see, and the entries that apply to all clusters.
+     */
     public List<CalendarEntry> days(Span view) {
         boolean all = caller.grants().allow(Permission.CALENDAR_READ, Place.FLEET);
         return CalendarEntry.of(timelines.present(view, PATIENCE), view).stream()

@@ -13,7 +13,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** When a cluster may be worked on, and who keeps it still. */
+/** Serves the state of a cluster's window and the holds that pause the cluster. */
 @Path("/api/v1/clusters/{name}/standing")
 @Blocking
 class StandingResource {

@@ -16,7 +16,7 @@ import java.time.format.DateTimeParseException;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The program on an axis of time: the data of the console's Gantt chart. */
+/** Serves the program's timeline, which is the data of the console's Gantt chart. */
 @Path("/api/v1/program/timeline")
 @Blocking
 class TimelineResource {
@@ -37,7 +37,7 @@ class TimelineResource {
             summary = "When each wave and cluster has moved or is expected to, with windows (from=, to=; the next four"
                     + " weeks), freezes and holds",
             description =
-                    "An end has two times: the likely one, and the one by which it has come nine times out of ten.")
+                    "Each end has two estimates: the likely time and the P90.")
     public Timeline timeline(@QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
         Instant begin = from == null ? clock.instant() : instant("from", from);
         Instant end = to == null ? begin.plus(AHEAD) : instant("to", to);
@@ -46,7 +46,7 @@ class TimelineResource {
 
     static Instant instant(String name, String text) {
         try {
-            // Years of other than four digits have a sign, and no calendar reaches as far.
+            // Only four-digit years are accepted. Other years start with a sign and are too far away for any calendar.
             return Instant.parse(text.matches("\\d.*") ? text : "");
         } catch (DateTimeParseException e) {
             throw Refusal.invalidAt("", name + " is a time such as 2026-12-18T00:00:00Z");

@@ -7,7 +7,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** What needs somebody now. */
+/** Lists the action items that currently need an operator. */
 @Path("/api/v1/today")
 @Blocking
 class TodayResource {
@@ -21,7 +21,7 @@ class TodayResource {
     @GET
     @Needs(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
-            summary = "What needs somebody now, and how many clusters are how far",
+            summary = "Action items for operators, and the number of clusters in each state",
             description =
                     "What holds up most clusters comes first. act says what to do, why the reason, command how. Of several"
                             + " clusters at most ten are named in clusters[]; count says how many there are.")

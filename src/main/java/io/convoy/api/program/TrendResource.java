@@ -9,7 +9,7 @@ import jakarta.ws.rs.Path;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** How the program stood in the last week. */
+/** Serves the hourly history of the program's forecast end and limit usage for the last week. */
 @Path("/api/v1/program/trend")
 @Blocking
 class TrendResource {
@@ -20,14 +20,14 @@ class TrendResource {
         this.trends = trends;
     }
 
-    /** Each list has the oldest hour first. */
+    /** The hourly samples of the forecast end and of limit usage, oldest first. */
     public record TrendBody(List<Trends.EndSample> ends, List<Trends.LimitSample> limits) {}
 
     @GET
     @Needs(Permission.FLEET_READ)
     @Operation(
             summary = "The program's likely end and the use of each limit, for each hour of the last week",
-            description = "Convoy looks every ten minutes. Hours in which nothing was taken of a limit are left out")
+            description = "Convoy takes a sample every ten minutes. Hours in which a limit was unused are left out")
     public TrendBody trend() {
         return new TrendBody(trends.ends(), trends.limits());
     }

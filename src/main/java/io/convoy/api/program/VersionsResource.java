@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** What the program was before. */
+/** Serves the stored versions of the program. */
 @Path("/api/v1/program/versions")
 @Blocking
 class VersionsResource {

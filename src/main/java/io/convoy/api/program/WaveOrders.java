@@ -10,7 +10,10 @@ import io.convoy.wave.admission.Waves;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** What the caller wants of a wave, be it over the API or in the console. */
+/**
+ * Starts, pauses, resumes and aborts waves on behalf of the caller, for the API and the console. It enforces the
+ * four-eyes rule.
+ */
 @ApplicationScoped
 public class WaveOrders {
 

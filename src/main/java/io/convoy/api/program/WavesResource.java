@@ -15,7 +15,7 @@ import jakarta.ws.rs.PathParam;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** The waves of the program. */
+/** Serves and controls the waves of the program. */
 @Path("/api/v1/waves")
 @Blocking
 class WavesResource {
@@ -30,7 +30,7 @@ class WavesResource {
         this.rights = rights;
     }
 
-    /** Every wave with its clusters, and why those that have not started have not. */
+    /** Lists every wave with its clusters and, for each cluster that has not started, the reason. */
     @GET
     @Needs(value = Permission.FLEET_READ, anywhere = true)
     @Operation(summary = "All waves with their clusters, and why clusters have not started")
@@ -38,7 +38,7 @@ class WavesResource {
         return new Page<>(seen(), null);
     }
 
-    /** To those who may not see all, a wave consists of what they may see. */
+    /** Returns the waves that the caller may see, each reduced to the caller's clusters. */
     private List<WaveReport> seen() {
         return rights.seeAll()
                 ? reports.all()
@@ -69,7 +69,7 @@ class WavesResource {
         return wave(name);
     }
 
-    /** Starts nothing more, and stops what runs at its next safe points. */
+    /** Pauses the wave: no further cluster starts, and active runs stop at their next safe point. */
     @POST
     @Needs(Permission.MOVE_STOP)
     @Path("/{name}/pause")

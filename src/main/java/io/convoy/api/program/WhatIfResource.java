@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** What would be if the program were changed, before anything is stored. */
+/** Forecasts the effect of a change to the program without storing it. */
 @Path("/api/v1/program/what-if")
 @Blocking
 class WhatIfResource {
@@ -34,10 +34,11 @@ class WhatIfResource {
     }
 
     /**
-     * Another program.
+     * The request body that describes the changed program.
      *
-     * @param document in full, as YAML or JSON; the stored one where it is absent
-     * @param changes of single parts of it: {@code limits.clusters=12}, {@code freezes=[]}, {@code waves.0.order=LONGEST_FIRST}
+     * @param document the whole program as YAML or JSON; if absent, the stored program is used
+     * @param changes changes to single values, such as {@code limits.clusters=12}, {@code freezes=[]} or {@code
+     *     waves.0.order=LONGEST_FIRST}
      */
     public record Question(
             @Nullable String document, @Nullable List<String> changes) {}

@@ -1,4 +1,4 @@
-/** Program, waves, holds and forecasts over HTTP. Nobody imports it: the container finds what is in it. */
+/** The REST resources for the program, waves, holds, calendars and forecasts. The container discovers them. */
 @NullMarked
 package io.convoy.api.program;
 

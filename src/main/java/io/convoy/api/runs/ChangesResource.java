@@ -14,7 +14,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** What others have changed about the cluster of a run. */
+/** Lists a run's drift: the changes that were made to its cluster outside the run. */
 @Path("/api/v1/runs/{id}/changes")
 @Blocking
 class ChangesResource {
@@ -29,7 +29,7 @@ class ChangesResource {
 
     @GET
     @Needs(Permission.FLEET_READ)
-    @Operation(summary = "What was changed about the cluster outside the run, and whether somebody has accepted it")
+    @Operation(summary = "What was changed about the cluster outside the run, and whether an operator has accepted it")
     public Page<ToldChanges.ToldChange> list(@PathParam("id") String id) {
         Run run = runs.find(RunId.parse(id)).orElseThrow(() -> Refusal.notFound("There is no run " + id));
         return new Page<>(changes.of(run.id()), null);

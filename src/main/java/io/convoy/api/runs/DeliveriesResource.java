@@ -20,7 +20,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** What was sent to customers' automation about a run, and what it answered. */
+/** Lists the webhook messages that were sent for a run, with their responses. */
 @Path("/api/v1/runs/{id}/deliveries")
 @Blocking
 class DeliveriesResource {
@@ -35,7 +35,7 @@ class DeliveriesResource {
         this.rights = rights;
     }
 
-    /** The newest first. */
+    /** Lists the deliveries, newest first. */
     @GET
     @Needs(Permission.FLEET_READ)
     @Operation(
@@ -48,7 +48,8 @@ class DeliveriesResource {
         RunId run = RunId.parse(id);
         ClusterName cluster =
                 runs.find(run).map(Run::cluster).orElseThrow(() -> Refusal.notFound("There is no run " + run));
-        // A webhook may be any server that Convoy reaches: what it says is not for everybody.
+        // A webhook may point to any server that Convoy can reach, so reading its responses needs a separate
+        // permission.
         boolean withAnswers = rights.allow(Permission.HOOK_READ, cluster);
         Paging paging = Paging.of(limit, after);
         long seen = paging.after().map(DeliveriesResource::number).orElse(Long.MAX_VALUE);

@@ -8,15 +8,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One message to a customer's automation.
+ * One attempt to deliver a webhook message.
  *
- * @param number grows with each delivery; {@code after=} takes it
- * @param message the header {@code webhook-id}, the same in every attempt
- * @param receiver the reference to its URL, never the URL
- * @param verdict AGREED, NOT_YET, REFUSED or FAILED; absent while no answer is there, and for good where Convoy's process died
- *     before it was written down
- * @param status of HTTP; absent where there was no answer
- * @param said what it answered, shortened, for those who may read that; or why there was no answer
+ * @param number increases with each delivery and serves as the {@code after} cursor
+ * @param message the {@code webhook-id} header, which is the same in every attempt
+ * @param receiver the secret reference to the URL, never the URL itself
+ * @param verdict AGREED, NOT_YET, REFUSED or FAILED; absent while the response is pending, and permanently if Convoy
+ *     crashed before storing it
+ * @param status the HTTP status; absent if there was no response
+ * @param said the truncated response, if the caller may read it, or the reason why there was no response
  */
 public record DeliveryBody(
         long number,

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** What the clients of a cluster have felt while a run moved it. */
+/** Serves the client request latencies that were measured during a run. */
 @Path("/api/v1/runs/{id}/latencies")
 @Blocking
 class LatenciesResource {
@@ -32,10 +32,10 @@ class LatenciesResource {
     }
 
     /**
-     * A sample.
+     * One latency sample.
      *
-     * @param medianMillis half of the requests were answered sooner
-     * @param p99Millis 99 of 100 requests were answered sooner, on the slowest node
+     * @param medianMillis the median request latency
+     * @param p99Millis the 99th percentile of the request latency on the slowest node
      */
     public record LatencyBody(
             Instant at, double medianMillis, double p99Millis, double requestsPerSecond, double failuresPerSecond) {

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The caller's ways out of a run that is stuck, over the API and in the console. Each needs a reason and obeys four eyes. */
+/**
+ * Overrides steps, waives objections and abandons stuck runs on behalf of the caller, for the API and the console. Each
+ * command needs a reason and is subject to the four-eyes rule.
+ */
 @ApplicationScoped
 public class OverrideOrders {
 
@@ -49,7 +52,7 @@ public class OverrideOrders {
         abandonment.abandon(run, admit(run, reason), caller.actor());
     }
 
-    /** Returns the reason, once it and the caller have been checked. */
+    /** Checks the reason and the four-eyes rule, and returns the trimmed reason. */
     private String admit(RunId run, @Nullable String reason) {
         if (reason == null || reason.isBlank()) {
             throw Refusal.invalidAt("/reason", "A reason is required; it appears in the audit record and the evidence");

@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A run with each of its steps.
+ * The JSON form of a run with all of its steps.
  *
- * @param left what an abandoned run leaves to the operator; empty for all others
+ * @param left the items that an abandoned run leaves for the operator to clean up; empty for other runs
  */
 public record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps, List<Leftover> left) {
 

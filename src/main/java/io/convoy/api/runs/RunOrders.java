@@ -10,7 +10,10 @@ import io.convoy.execution.engine.Runs;
 import io.convoy.execution.run.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** What the caller wants of a run, be it over the API or in the console. */
+/**
+ * Pauses, resumes, retries and rolls back runs and confirms their steps on behalf of the caller, for the API and the
+ * console.
+ */
 @ApplicationScoped
 public class RunOrders {
 

@@ -5,10 +5,10 @@ import io.convoy.execution.run.Run;
 import java.time.Instant;
 
 /**
- * A run in a list.
+ * One row of the list of runs.
  *
  * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED, ROLLED_BACK or ABANDONED
- * @param reason what a person wants to know besides the state; may be empty
+ * @param reason an explanation of the state; may be empty
  */
 public record RunSummary(
         String id,

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.jspecify.annotations.Nullable;
 
-/** Runs: what they do, and what people want of them. */
+/** Serves runs and accepts the operators' commands for them. */
 @Path("/api/v1/runs")
 @Blocking
 class RunsResource {
@@ -50,7 +50,7 @@ class RunsResource {
         this.clock = clock;
     }
 
-    /** The newest first. */
+    /** Lists the runs that the caller may see, newest first. */
     @GET
     @Needs(value = Permission.FLEET_READ, anywhere = true)
     @Operation(summary = "Runs, newest first")
@@ -82,14 +82,14 @@ class RunsResource {
         return RunDetail.of(report, abandonment.listLeftovers(report.run()), rights, clock.instant());
     }
 
-    /** Why somebody wants something of a run; kept in the audit record. */
+    /** The request body with the reason for a command. The reason is stored in the audit log. */
     public record Reason(@Nullable String reason) {
         static String of(@Nullable Reason given) {
             return given == null || given.reason() == null ? "" : given.reason();
         }
     }
 
-    /** Stops it at its next safe point. */
+    /** Pauses the run at its next safe point. */
     @POST
     @Needs(Permission.MOVE_STOP)
     @Path("/{id}/pause")
@@ -106,7 +106,7 @@ class RunsResource {
         return RunSummary.of(orders.resume(RunId.parse(id), Reason.of(reason)), rights);
     }
 
-    /** Tries the step again that needs attention. */
+    /** Retries the step that needs attention. */
     @POST
     @Needs(Permission.MOVE_START)
     @Path("/{id}/retry")
@@ -115,7 +115,7 @@ class RunsResource {
         return RunSummary.of(orders.retry(RunId.parse(id), Reason.of(reason)), rights);
     }
 
-    /** Takes back every step, the last one first; 409 once the point of no return is passed. */
+    /** Undoes all steps in reverse order. Answers 409 after the point of no return. */
     @POST
     @Needs(Permission.MOVE_UNDO)
     @Path("/{id}/rollback")
@@ -124,10 +124,10 @@ class RunsResource {
         return RunSummary.of(orders.rollBack(RunId.parse(id), Reason.of(reason)), rights);
     }
 
-    /** What is said with a yes. */
+    /** The request body for confirming a step, with an optional comment. */
     public record Confirmation(@Nullable String comment) {}
 
-    /** Answers a gate. */
+    /** Confirms a gate, which is a step that waits for an operator. */
     @POST
     @Needs(Permission.GATE_ANSWER)
     @Path("/{id}/steps/{step}/confirmation")
@@ -140,7 +140,7 @@ class RunsResource {
     }
 
     /**
-     * The body of an override.
+     * The request body for overriding a step.
      *
      * @param lose the names of exactly the losses to which a guard objects
      */
@@ -161,9 +161,9 @@ class RunsResource {
     }
 
     /**
-     * The body of a waiver.
+     * The request body for a waiver.
      *
-     * @param names as in the objections of the current step, for example {@code group:reports}
+     * @param names the names as they appear in the objections of the current step, for example {@code group:reports}
      */
     public record WaiverRequest(
             @Nullable String reason, @Nullable List<String> names) {}

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One step of a run.
+ * The JSON form of one step of a run.
  *
  * @param kind the step's tag, for example {@code set-replication}
- * @param undo the tag of the step that takes it back; absent where nothing does
+ * @param undo the tag of the undo step; absent if there is none
  * @param status PENDING, UNDER_WAY, DONE, FAILED, UNDOING or UNDONE
- * @param seconds from the beginning of its first attempt in the present direction until its end, or until now
- * @param progress of the attempt that is under way
- * @param evidence what was seen when it was done
+ * @param seconds the time from the first attempt in the current direction until the step ended, or until now
+ * @param progress the progress of the running attempt
+ * @param evidence what Convoy observed when the step finished
  */
 public record StepView(
         String id,
@@ -33,7 +33,12 @@ public record StepView(
         List<String> evidence,
         List<AttemptView> attempts) {
 
-    /** One attempt; {@code direction} is FORWARD or BACK, {@code result} DONE or FAILED, absent while it is under way. */
+    /**
+     * One attempt at a step.
+     *
+     * @param direction FORWARD or BACK
+     * @param result DONE or FAILED; absent while the attempt is running
+     */
     public record AttemptView(
             int number,
             String direction,

@@ -1,4 +1,4 @@
-/** Runs over HTTP. Nobody imports it: the container finds what is in it. */
+/** The REST resources for runs and the commands on them. The container discovers them. */
 @NullMarked
 package io.convoy.api.runs;
 

@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a cluster's nodes.
+ * The JSON form of the status of a cluster's nodes.
  *
- * @param version moves, never backwards, when anything but {@code asOf} and estimated times changes
- * @param asOf when the cluster was last looked at; null when it never was
- * @param ttlSeconds how long after {@code asOf} this may be relied on
+ * @param version increases whenever anything other than {@code asOf} and time estimates changes
+ * @param asOf when the cluster was last observed, or null if it never was
+ * @param ttlSeconds how long after {@code asOf} the status is valid
  */
 public record ClusterStatusBody(
         String cluster,
@@ -27,10 +27,10 @@ public record ClusterStatusBody(
     }
 
     /**
-     * Whether tables may be dropped, truncated or altered now.
+     * States whether tables may be dropped, truncated or altered now.
      *
-     * @param reason why not; empty where they may
-     * @param retryAfterSeconds when to ask again; 0 where they may
+     * @param reason why changes are not allowed; empty if they are
+     * @param retryAfterSeconds when to ask again; 0 if changes are allowed
      */
     public record SchemaChanges(boolean allowed, String reason, long retryAfterSeconds) {
 

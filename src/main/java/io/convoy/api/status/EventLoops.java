@@ -9,12 +9,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The threads that write to connections. What thousands of connections are told at once is handed to each thread in one go. */
+/**
+ * Batches tasks for each Vert.x event loop, so that responding to thousands of connections at once takes one hand-over
+ * per thread.
+ */
 final class EventLoops {
 
     private final Map<Thread, Loop> loops = new ConcurrentHashMap<>();
 
-    /** The one that calls this. */
+    /** Returns the batcher of the calling event loop thread. */
     Loop current() {
         return loops.computeIfAbsent(
                 Thread.currentThread(), thread -> new Loop(VertxContext.getRootContext(Vertx.currentContext())));
@@ -38,7 +41,7 @@ final class EventLoops {
         }
 
         private void runAll() {
-            // Before the queue is read: what is added afterwards calls again.
+            // The flag is cleared before the queue is read, so that a task added later schedules another drain.
             called.set(false);
             for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
                 next.run();

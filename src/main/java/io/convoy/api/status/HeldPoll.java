@@ -4,7 +4,10 @@ import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.nodestatus.StatusListener;
 import io.vertx.core.http.HttpServerResponse;
 
-/** A client that waits for a change. Thousands of them may: it holds as little as can be. */
+/**
+ * Completes a long-poll request when the cluster's status changes. It holds minimal state, because thousands of clients
+ * may be waiting.
+ */
 final class HeldPoll implements StatusListener {
 
     private final HttpServerResponse response;

@@ -9,9 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client that has itself kept waiting for a change.
+ * The query parameters of a long poll for a status change.
  *
- * @param since the version that it knows
+ * @param timeout the maximum time to wait for a change
+ * @param knownVersion the status version that the client already has
  */
 record LongPoll(Duration longest, long since) {
 
@@ -20,7 +21,10 @@ record LongPoll(Duration longest, long since) {
     private static final Pattern FIRST_WAIT = Pattern.compile("wait=(\\w{1,9})&since=(\\d{1,18})");
     private static final Pattern FIRST_SINCE = Pattern.compile("since=(\\d{1,18})&wait=(\\w{1,9})");
 
-    /** Of a request's query; empty where that is something else, or has a mistake. */
+    /**
+     * Parses a query string that consists of exactly {@code wait} and {@code since}. Returns empty for any other or
+     * invalid query.
+     */
     static Optional<LongPoll> of(String query) {
         Matcher wait = FIRST_WAIT.matcher(query);
         if (wait.matches()) {

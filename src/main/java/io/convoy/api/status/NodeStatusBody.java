@@ -6,13 +6,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node.
+ * The JSON form of one node's status.
  *
- * @param address empty while none is known
- * @param lifecycle PLANNED, PROVISIONING, PROVISIONED, JOINING, REBUILDING, RUNNING, DRAINING, LEAVING, STOPPED, DELETED,
- *     DEFERRED, FAILED or UNREACHABLE
- * @param since when it entered this part of its life, as far as Convoy saw it
- * @param reason why it is not fully available; empty where it is
+ * @param address the node's address; empty while it is unknown
+ * @param lifecycle PLANNED, PROVISIONING, PROVISIONED, JOINING, REBUILDING, RUNNING, DRAINING, LEAVING, STOPPED,
+ *     DELETED, DEFERRED, FAILED or UNREACHABLE
+ * @param since when Convoy first saw the node in this lifecycle state
+ * @param reason why the node is not fully available; empty if it is
  */
 public record NodeStatusBody(
         String name,
@@ -26,10 +26,10 @@ public record NodeStatusBody(
         String reason) {
 
     /**
-     * What a node is busy with.
+     * The operation that a node is running.
      *
-     * @param progress 0 to 1, null where it cannot be measured
-     * @param etaSeconds null where it cannot be told
+     * @param progress from 0 to 1, or null if it cannot be measured
+     * @param etaSeconds the estimated remaining time, or null if it is unknown
      */
     public record Operation(
             String kind,

@@ -4,9 +4,9 @@ import io.convoy.hooks.permits.Permit;
 import java.time.Instant;
 
 /**
- * A permit for a schema change.
+ * The JSON form of a permit for a schema change.
  *
- * @param expiresAt from here on it counts as given back
+ * @param expiresAt the time from which the permit counts as released
  */
 record PermitBody(String id, Instant expiresAt, String cluster, String purpose, String holder, Instant grantedAt) {
 

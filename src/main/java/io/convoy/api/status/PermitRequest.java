@@ -6,10 +6,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is asked for with a permit.
+ * The request body for acquiring or renewing a permit.
  *
- * @param ttl PT10S to PT1H, also written 10s, 5m
- * @param purpose what for, at most 200 characters; a renewal needs none
+ * @param ttl the permit's lifetime, from PT10S to PT1H; forms such as 10s and 5m are accepted too
+ * @param purpose what the permit is for, in at most 200 characters; not needed for a renewal
  */
 record PermitRequest(@Nullable String ttl, @Nullable String purpose) {
 

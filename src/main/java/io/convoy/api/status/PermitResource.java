@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Short leases for those who are about to change a schema. */
+/** Grants, renews and releases permits: the time-limited rights of client jobs to change a schema. */
 @Path("/api/v1/clusters/{name}/schema-permits")
 @Tag(name = "For automation")
 class PermitResource {
@@ -101,7 +101,7 @@ class PermitResource {
                 .build();
     }
 
-    /** The same for the same caller, cluster and key. */
+    /** Derives a permit id that is the same for the same caller, cluster and idempotency key. */
     private UUID idOf(String key, ClusterName cluster) {
         String request = caller.actor().person() + "\n" + cluster + "\n" + key;
         return UUID.nameUUIDFromBytes(request.getBytes(StandardCharsets.UTF_8));
@@ -135,7 +135,7 @@ class PermitResource {
         UUID permit = parse(id);
         refuseOthers(cluster.name(), permit);
         SchemaPermits.checkTimeToLive(asked.timeToLive());
-        // An unknown or expired permit gets its own answer, whatever the nodes are doing.
+        // An unknown or expired permit gets its specific error, regardless of the state of the nodes.
         if (permits.open(cluster.name()).stream().anyMatch(open -> open.id().equals(permit))) {
             refuseWhileNotAllowed(cluster);
         }
@@ -159,7 +159,7 @@ class PermitResource {
         }
     }
 
-    /** Whether it is the caller's business. */
+    /** Returns whether the caller holds the permit or may manage all permits of its cluster. */
     private boolean isManaged(Permit permit) {
         return permit.holder().person().equals(caller.actor().person())
                 || rights.allow(Permission.PERMIT_MANAGE, permit.cluster());

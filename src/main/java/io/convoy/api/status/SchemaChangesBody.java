@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer that schema changes are allowed.
+ * The response that schema changes are allowed.
  *
- * @param asOf when the cluster was last looked at
- * @param ttlSeconds how long after {@code asOf} this may be relied on
+ * @param asOf when the cluster was last observed
+ * @param ttlSeconds how long after {@code asOf} the response is valid
  */
 record SchemaChangesBody(
         String cluster,

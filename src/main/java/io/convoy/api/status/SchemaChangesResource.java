@@ -14,7 +14,9 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** One question with two answers, made for {@code curl -f} in a cron job. */
+/**
+ * Answers 200 if schema changes are allowed and 423 if they are not, so that a cron job can check with {@code curl -f}.
+ */
 @Path("/api/v1/clusters/{name}/schema-changes")
 @Tag(name = "For automation")
 class SchemaChangesResource {

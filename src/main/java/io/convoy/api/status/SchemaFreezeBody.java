@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's freeze.
+ * The JSON form of an operator's schema freeze.
  *
- * @param enforcedAt when every node refused drops; null while permits are open or a node does not answer
- * @param openPermits how many permits from before the freeze are still in use
+ * @param enforcedAt when all nodes began to refuse drops; null while permits are open or a node does not respond
+ * @param openPermits the number of permits from before the freeze that are still open
  */
 public record SchemaFreezeBody(
         String cluster,

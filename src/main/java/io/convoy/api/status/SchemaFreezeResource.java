@@ -23,7 +23,9 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's time-limited schema freeze, for work on a cluster that Convoy does not do itself. */
+/**
+ * Manages an operator's time-limited schema freeze, which protects work on a cluster that Convoy does not do itself.
+ */
 @Path("/api/v1/clusters/{name}/schema-freeze")
 @Tag(name = "For automation")
 class SchemaFreezeResource {
@@ -40,7 +42,7 @@ class SchemaFreezeResource {
         this.caller = caller;
     }
 
-    /** Why the schema is frozen, and until when. */
+    /** The request body for setting a schema freeze: its reason and end. */
     record SchemaFreezeRequest(
             @Nullable String reason, @Nullable Instant until) {}
 

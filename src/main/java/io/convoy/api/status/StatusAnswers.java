@@ -12,7 +12,9 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a status as HTTP; one that thousands wait for is written once for all of them. */
+/**
+ * Writes a cluster's status as an HTTP response. A status for which thousands of clients wait is serialized only once.
+ */
 @Singleton
 class StatusAnswers {
 
@@ -45,12 +47,12 @@ class StatusAnswers {
         return tagged(Response.notModified(), status);
     }
 
-    /** The same for a request that nothing has been set up for. */
+    /** Sends 304 directly on a Vert.x response, for a request that bypasses the REST framework. */
     void unchanged(HttpServerResponse response, ClusterStatus status) {
         tag(response, status).setStatusCode(304).end();
     }
 
-    /** Tells it to somebody who has waited, unless they have left. */
+    /** Sends the status to a long-polling client, unless the client has disconnected. */
     void send(HttpServerResponse response, ClusterStatus status) {
         if (!response.closed()) {
             tag(response, status)
@@ -59,7 +61,7 @@ class StatusAnswers {
         }
     }
 
-    /** To those who waited while the database went away. */
+    /** Sends 503 to a long-polling client after the database has become unavailable. */
     static void away(HttpServerResponse response) {
         if (!response.closed()) {
             response.setStatusCode(503)
@@ -80,7 +82,10 @@ class StatusAnswers {
                 .build();
     }
 
-    /** The very same status, and not only an equal one, is handed to all who wait for it. */
+    /**
+     * Serializes the status or reuses the last result. Comparing by identity is enough, because all waiting clients
+     * receive the same instance.
+     */
     @SuppressWarnings("ReferenceEquality")
     private Written written(ClusterStatus status) {
         Written written = last;
@@ -95,7 +100,7 @@ class StatusAnswers {
         try {
             return json.writeValueAsBytes(ClusterStatusBody.of(status));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A status can be written as JSON", e);
+            throw new IllegalStateException("A status could not be serialized as JSON", e);
         }
     }
 }

@@ -29,7 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What the nodes of a cluster are doing, for customers' automation. */
+/** Serves the status of a cluster's nodes to customers' automation, by polling, long polling or server-sent events. */
 @Path("/api/v1/clusters/{name}/status")
 @Tag(name = "For automation")
 class StatusResource {

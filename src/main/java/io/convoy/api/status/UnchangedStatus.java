@@ -17,14 +17,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers those who have the newest status already, before anything is set up for their request: at once that nothing has changed,
- * or as soon as something does. Of those who wait, nothing is kept but the connection and its response. Everybody else goes on to
- * {@link StatusResource}, with every request that has a mistake.
+ * Handles conditional and long-poll status requests before they reach the REST framework. It answers 304 immediately,
+ * or sends the status as soon as it changes. A waiting client costs only its connection and response object.
+ *
+ * <p>All other requests, including invalid ones, continue to {@link StatusResource}.
  */
 @ApplicationScoped
 class UnchangedStatus {
 
-    /** After the gate that refuses malformed requests. */
+    /** The priority that runs this filter right after the gate that rejects malformed requests. */
     private static final int SECOND = 900;
 
     private static final String BEFORE_NAME = "/api/v1/clusters/";
@@ -61,7 +62,7 @@ class UnchangedStatus {
         }
     }
 
-    /** The cluster whose status somebody wants as JSON. */
+    /** Returns the cluster if the request is a GET for its status as JSON. */
     private static Optional<ClusterName> asked(HttpServerRequest request) {
         String path = request.path();
         if (path == null || !path.startsWith(BEFORE_NAME) || !path.endsWith(AFTER_NAME)) {

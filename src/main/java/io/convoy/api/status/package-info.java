@@ -1,6 +1,4 @@
-/**
- * What nodes do, and whether schemas may be changed, over HTTP. Nobody imports it: the container finds what is in it.
- */
+/** The REST resources for node status, schema permits and schema freezes. The container discovers them. */
 @NullMarked
 package io.convoy.api.status;
 
