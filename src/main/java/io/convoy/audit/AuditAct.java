@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Who did what to what, and when.
+ * The content of an audit entry: which actor did what to which subject, and when.
  *
- * @param at to the microsecond, which is what the database keeps
- * @param act a dotted word: {@code inventory.imported}
- * @param subject what it was done to: {@code cluster:orders}
- * @param details a JSON object, byte for byte as it is hashed
+ * @param at the time, truncated to the microseconds that the database stores
+ * @param act the action as a dotted name, such as {@code inventory.imported}
+ * @param subject the object of the action, such as {@code cluster:orders}
+ * @param details a JSON object, exactly as it is hashed
  */
 public record AuditAct(Instant at, Actor actor, String act, String subject, String details) {
 

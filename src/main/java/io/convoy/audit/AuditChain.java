@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The end of a chain of entries: each entry's hash covers its own facts and the hash of the entry before, so that no entry
- * can be altered, dropped or slipped in without breaking every one that follows.
+ * The sequence number and hash of the last entry of the audit log's hash chain. Each entry's hash covers its own
+ * content and the previous hash, so altering, removing or inserting an entry breaks all later ones.
  */
 record AuditChain(long sequence, Digest hash) {
 
-    /** The chain before its first entry. */
+    /** The head of a chain that has no entries yet. */
     static final AuditChain START = new AuditChain(0, new Digest("sha256:" + "0".repeat(64)));
 
     AuditEntry next(AuditAct act) {
@@ -23,7 +23,7 @@ record AuditChain(long sequence, Digest hash) {
         return new AuditChain(entry.sequence(), entry.hash());
     }
 
-    /** Why the entry cannot follow here; empty when it does. */
+    /** Returns why the entry is not a valid successor of this head, or empty if it is. */
     Optional<String> breakAt(AuditEntry entry) {
         if (entry.sequence() != sequence + 1) {
             return Optional.of(
@@ -39,7 +39,10 @@ record AuditChain(long sequence, Digest hash) {
         return Optional.empty();
     }
 
-    /** Every part is preceded by its length, so that no two entries share their bytes. */
+    /**
+     * Hashes the content of an entry. Each part is prefixed with its length, so that different entries never produce
+     * the same bytes.
+     */
     private static Digest hash(long sequence, AuditAct act, Digest previous) {
         StringBuilder text = new StringBuilder();
         List<String> parts = List.of(

@@ -11,9 +11,11 @@ import java.time.format.DateTimeParseException;
 import java.util.Base64;
 
 /**
- * What the audit log's end was at an instant, signed: kept where nobody reaches who owns the database, it proves later that nothing
- * up to there was rewritten or cut off. One line of text: {@code convoy-audit-1 SEQUENCE HASH TIME KEY SIGNATURE}, with the public key
- * and the Ed25519 signature of all that stands before it in Base64.
+ * A signed record of the audit log's head at one instant. If it is stored out of reach of the database's
+ * administrators, it proves later that the log up to that entry was neither rewritten nor truncated.
+ *
+ * <p>Its text form is one line: {@code convoy-audit-1 SEQUENCE HASH TIME KEY SIGNATURE}. KEY is the public key and
+ * SIGNATURE is the Ed25519 signature of the preceding text, both in Base64.
  */
 public record AuditCheckpoint(long sequence, Digest hash, Instant at, String key, String signature) {
 
@@ -27,9 +29,9 @@ public record AuditCheckpoint(long sequence, Digest hash, Instant at, String key
     }
 
     /**
-     * Reads a line and proves its signature.
+     * Parses a checkpoint line and verifies its signature.
      *
-     * @throws IllegalArgumentException where it is no checkpoint, or was altered
+     * @throws IllegalArgumentException if the line is not a checkpoint or was altered
      */
     public static AuditCheckpoint parse(String line) {
         String[] words = line.strip().split(" ", -1);

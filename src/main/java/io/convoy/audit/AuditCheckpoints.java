@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Signs what the audit log's end is, and notes it in a file: the database's owner can rewrite the log, but not that. The log tells of
- * each checkpoint, so that subscribers keep them elsewhere, and of each new key.
+ * Periodically signs the audit log's head and appends the checkpoint to a file, which a database administrator cannot
+ * rewrite. Each checkpoint and each key change is also recorded in the audit log, so that subscribers keep copies
+ * elsewhere.
  */
 @ApplicationScoped
 public class AuditCheckpoints {
@@ -41,7 +42,7 @@ public class AuditCheckpoints {
         this.key = config.key().map(SecretReference::new);
     }
 
-    /** The log's end as it is now. */
+    /** Returns a signed checkpoint of the log's current head. */
     public AuditCheckpoint now() {
         return key().sign(log.head(), clock.instant().truncatedTo(ChronoUnit.SECONDS));
     }
@@ -86,7 +87,7 @@ public class AuditCheckpoints {
         try (Stream<String> lines = Files.lines(file())) {
             return lines.reduce((earlier, later) -> later).map(AuditCheckpoint::parse);
         } catch (IOException | IllegalArgumentException e) {
-            // There is none yet, or somebody has written into it: verifying against it tells.
+            // The file does not exist yet or is corrupt. Verifying the log against the file reports corruption.
             return Optional.empty();
         }
     }

@@ -5,18 +5,23 @@ import io.smallrye.config.WithDefault;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the audit log's checkpoints are kept. */
+/** The settings for the audit log's signed checkpoints. */
 @ConfigMapping(prefix = "convoy.audit")
 interface AuditConfig {
 
-    /** Holds {@code audit.checkpoints}, one line for each, and {@code audit.key}, which signs them. */
+    /**
+     * The directory for {@code audit.checkpoints}, which has one line per checkpoint, and for the signing key {@code
+     * audit.key}.
+     */
     @WithDefault(".convoy")
     Path directory();
 
-    /** A reference to the key that signs them, in the form of {@code audit.key}, which is then not used. */
+    /**
+     * A secret reference to the signing key, in the format of {@code audit.key}. If it is set, that file is not used.
+     */
     Optional<String> key();
 
-    /** How often one is written, where the log has grown. */
+    /** The interval between checkpoints. None is written if the log has not grown. */
     @WithDefault("10m")
     String checkpointEvery();
 }

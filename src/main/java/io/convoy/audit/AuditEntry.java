@@ -3,10 +3,10 @@ package io.convoy.audit;
 import io.convoy.base.Digest;
 
 /**
- * One link of the chain.
+ * One entry of the audit log's hash chain.
  *
- * @param sequence 1 for the first entry, and one more for each
- * @param previous the hash of the entry before; 64 zeros before the first
- * @param hash of the sequence, the act and the previous hash
+ * @param sequence the position in the log, starting at 1
+ * @param previous the hash of the previous entry; 64 zeros for the first entry
+ * @param hash the hash over the sequence number, the action and the previous hash
  */
 public record AuditEntry(long sequence, AuditAct act, Digest previous, Digest hash) {}

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The append-only record of every decision and act, each entry chained to the one before.
+ * The append-only, hash-chained log of all decisions and actions.
  *
- * <p>An entry is written in the transaction of what it tells of: both are there, or neither. It gets its time and its place when
- * that transaction commits.
+ * <p>An entry is written in the same transaction as the change that it describes, so either both are stored or neither
+ * is. It gets its timestamp and sequence number when that transaction commits.
  */
 @ApplicationScoped
 public class AuditLog {
 
-    /** The most entries that one list answers. */
+    /** The maximum number of entries that one query returns. */
     public static final int MOST_LISTED = 1000;
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -36,11 +36,11 @@ public class AuditLog {
     }
 
     /**
-     * Appends an entry within the caller's transaction; without one it fails.
+     * Appends an entry in the caller's transaction, and fails if there is no transaction.
      *
-     * @param act a dotted word: {@code inventory.imported}
-     * @param subject what it was done to: {@code cluster:orders}
-     * @param details plain texts, numbers, lists and maps; never a secret
+     * @param action a dotted name, such as {@code inventory.imported}
+     * @param subject the object of the action, such as {@code cluster:orders}
+     * @param details plain strings, numbers, lists and maps; never a secret
      */
     @Transactional(TxType.MANDATORY)
     public void record(Actor actor, String act, String subject, Map<String, ?> details) {
@@ -53,11 +53,11 @@ public class AuditLog {
     }
 
     /**
-     * Entries in their order.
+     * Lists entries, oldest first.
      *
-     * @param after the sequence of the last entry already seen, 0 from the start
-     * @param limit at most this many, and never more than {@value #MOST_LISTED}
-     * @param subject only those about it
+     * @param afterSequence the sequence number of the last entry already read, or 0 to start at the beginning
+     * @param limit the maximum number of entries, capped at {@value #MAX_PAGE_SIZE}
+     * @param subject if present, only entries about this subject are listed
      */
     @Transactional
     public List<AuditEntry> list(long after, int limit, Optional<String> subject) {
@@ -66,22 +66,26 @@ public class AuditLog {
     }
 
     /**
-     * Finds entries, the newest first.
+     * Finds the entries that match a query, newest first.
      *
-     * @param before the sequence of the last entry already seen, {@link Long#MAX_VALUE} from the end
+     * @param beforeSequence the sequence number of the last entry already read, or {@link Long#MAX_VALUE} to start at
+     *     the end
      */
     @Transactional
     public List<AuditEntry> search(AuditQuery query, long before, int limit) {
         return table.search(query, before, Math.max(1, Math.min(limit, MOST_LISTED)));
     }
 
-    /** Each time that this was done to the subject, the first one first; without details, which may be as long as a document. */
+    /**
+     * Lists every occurrence of an action on a subject, oldest first. The details are omitted, because they can be as
+     * large as a document.
+     */
     @Transactional
     public List<AuditMark> marks(String subject, String act) {
         return table.marks(subject, act);
     }
 
-    /** The number of the last entry, 0 before the first. */
+    /** Returns the sequence number of the last entry, or 0 if the log is empty. */
     @Transactional
     public long lastSequence() {
         return table.head().sequence();
@@ -92,15 +96,18 @@ public class AuditLog {
         return table.head();
     }
 
-    /** Walks the chain from its first entry and compares its end with the recorded head; holds one page at a time. */
+    /**
+     * Verifies the hash chain from its first entry and compares its end with the stored head. Only one page of entries
+     * is in memory at a time.
+     */
     public AuditProof verify() {
         return verify(List.of());
     }
 
-    /** As {@link #verify()}, and finds out whether the log is still the one of these checkpoints. */
+    /** Verifies the hash chain like {@link #verifyChain()}, and also checks that it matches the given checkpoints. */
     @Transactional(TxType.REQUIRES_NEW)
     public AuditProof verify(List<AuditCheckpoint> checkpoints) {
-        // Entries come meanwhile: the chain and its end have to be of the same instant.
+        // Entries are appended concurrently, so the entries and the head must be read from one snapshot.
         table.standStill();
         CheckedChain chain = new CheckedChain(table.head(), checkpoints);
         List<AuditEntry> page = table.list(chain.sequence(), MOST_LISTED);

@@ -8,15 +8,18 @@ import java.io.IOException;
 import java.time.Instant;
 
 /**
- * That something was done, when, by whom and why, without its other details.
+ * An audit entry reduced to its sequence number, time, actor and comment.
  *
- * @param comment what was said to it; may be empty
+ * @param comment the actor's comment; may be empty
  */
 public record AuditMark(long sequence, Instant at, Actor actor, String comment) {
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Keys of details are sorted, so a comment is at their beginning, and the rest may be cut off. */
+    /**
+     * Reads the comment from the beginning of an entry's JSON details. The keys are sorted, so the comment comes first
+     * and the rest may be truncated.
+     */
     static String comment(String beginning) {
         try (JsonParser details = JSON.createParser(beginning)) {
             boolean found = details.nextToken() == JsonToken.START_OBJECT

@@ -4,11 +4,11 @@ import io.convoy.base.Digest;
 import java.util.Optional;
 
 /**
- * What walking the whole chain showed.
+ * The result of verifying the audit log's hash chain.
  *
- * @param entries how many entries follow one another without a break, from the first
- * @param head the hash of the last of them: noted elsewhere, it proves later that nothing was rewritten
- * @param broken what is wrong behind them; empty when the log is whole
+ * @param entryCount the number of entries in the unbroken chain, counted from the first
+ * @param head the hash of the last of those entries; a copy stored elsewhere proves later that nothing was rewritten
+ * @param violation what is wrong after those entries; empty if the log is intact
  */
 public record AuditProof(long entries, Digest head, Optional<String> broken) {
 

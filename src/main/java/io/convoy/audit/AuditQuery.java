@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What somebody looks for in the audit log; all of it must hold.
+ * The criteria of an audit log search. An entry must match all criteria that are present.
  *
- * @param who a person, with every token of theirs
- * @param act a dotted word, or its beginning: {@code run.} finds every act of runs
- * @param cluster that it was done to, or to whose runs
+ * @param person matches the actions of this person with any of the person's tokens
+ * @param action a dotted action name or its prefix: {@code run.} matches all actions on runs
+ * @param cluster matches actions on this cluster or on its runs
  * @param from the earliest time
  * @param until the latest time
- * @param text that the details hold, in any case
+ * @param text matches entries whose subject or details contain this text, ignoring case
  */
 public record AuditQuery(
         Optional<String> who,
@@ -27,7 +27,7 @@ public record AuditQuery(
     public static final AuditQuery EVERYTHING = new AuditQuery(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** A condition in SQL with its parameters. */
+    /** An SQL condition with its bind parameters. */
     record Condition(String sql, List<Object> parameters) {}
 
     Condition condition() {

@@ -16,8 +16,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /**
- * The tables of the audit log, within the transaction of the caller. By JDBC: they are written when Hibernate has written everything
- * else.
+ * Reads and writes the audit log's tables in the caller's transaction. It uses plain JDBC, because entries are written
+ * after Hibernate has flushed everything else.
  */
 @ApplicationScoped
 class AuditStore {
@@ -78,7 +78,10 @@ class AuditStore {
         this.database = database;
     }
 
-    /** Whatever is read until the transaction ends is of one instant; comes first in it. */
+    /**
+     * Makes the transaction read-only and lets it read from one snapshot. This must be the transaction's first
+     * statement.
+     */
     void standStill() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
@@ -92,7 +95,7 @@ class AuditStore {
         return head(HEAD);
     }
 
-    /** The end of the chain, held until the transaction ends. */
+    /** Returns the head of the chain and locks it until the transaction ends. */
     AuditChain lockHead() {
         return head(LOCK_HEAD);
     }
@@ -119,7 +122,7 @@ class AuditStore {
         return query(LIST_ABOUT, AuditStore::entry, subject, after, limit);
     }
 
-    /** The newest first. */
+    /** Returns the entries that match the query, newest first. */
     List<AuditEntry> search(AuditQuery query, long before, int limit) {
         AuditQuery.Condition condition = query.condition();
         List<Object> parameters = new ArrayList<>(condition.parameters());
@@ -128,7 +131,7 @@ class AuditStore {
         return query(SEARCH.formatted(condition.sql()), AuditStore::entry, parameters.toArray());
     }
 
-    /** Those after an entry whose details hold one of these texts. */
+    /** Returns the entries after a sequence number whose details contain one of the texts. */
     List<AuditEntry> naming(List<String> texts, long after, int limit) {
         return query(NAMING, AuditStore::entry, after, texts.toArray(String[]::new), limit);
     }

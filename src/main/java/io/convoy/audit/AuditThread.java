@@ -12,13 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Follows one decision through the log: an approved plan to the run that carried it out and to its end, a started wave to the
- * clusters that started with it, a hold to its release.
+ * Finds the audit entries that follow from one decision: from an approval to its run and the run's end, from a wave's
+ * start to its clusters, or from a hold to its removal.
  *
  * <ol>
- *   <li>What an entry is about has names that occur once: the id of a run or a permit, the digest of a plan.
- *   <li>Later entries with one of them follow from it; the names of runs in these are followed, too.
- *   <li>A wave or a hold is followed until the next word about the same one.
+ * <li>The unique identifiers in the entry's details are extracted: run ids, permit ids and plan digests.
+ * <li>Later entries that mention one of them are consequences. The ids in those entries are followed once more.
+ * <li>A wave or hold is followed until the next entry about the same subject.
  * </ol>
  */
 @ApplicationScoped
@@ -36,10 +36,10 @@ public class AuditThread {
     }
 
     /**
-     * What followed from an entry, itself first.
+     * Returns an entry followed by its consequences.
      *
-     * @param limit at most so many
-     * @return nothing where there is no such entry
+     * @param limit the maximum number of entries
+     * @return an empty list if there is no entry with this sequence number
      */
     @Transactional
     public List<AuditEntry> from(long sequence, int limit) {

@@ -8,14 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Walks a chain from its first entry, and holds it against what is known of it from elsewhere. */
+/**
+ * Verifies the audit log's hash chain entry by entry, and compares it with the stored head and with signed checkpoints.
+ */
 final class CheckedChain {
 
     private final AuditChain head;
     private final Map<Long, List<AuditCheckpoint>> checkpoints;
     private AuditChain chain = AuditChain.START;
 
-    /** @param head where the chain has to end */
+    /**
+     * Creates a verifier that starts before the first entry.
+     *
+     * @param storedHead the head at which the chain must end
+     */
     CheckedChain(AuditChain head, Collection<AuditCheckpoint> checkpoints) {
         this.head = head;
         this.checkpoints =
@@ -26,7 +32,7 @@ final class CheckedChain {
         return chain.sequence();
     }
 
-    /** Goes on by one entry; says why it cannot. */
+    /** Advances by one entry, or returns why the entry is invalid. */
     Optional<String> follow(AuditEntry entry) {
         Optional<String> broken = chain.breakAt(entry).or(() -> rewritten(entry.sequence(), entry.hash()));
         if (broken.isEmpty()) {
@@ -44,7 +50,7 @@ final class CheckedChain {
                         + checkpoint.at() + ", when a checkpoint was signed: they were rewritten later");
     }
 
-    /** What is wrong with where it ended. */
+    /** Returns the violation if the chain does not end at the stored head, or ends before one of the checkpoints. */
     Optional<String> wrongEnd() {
         if (chain.sequence() < head.sequence()) {
             return Optional.of("the log ends with entry " + chain.sequence() + " and has had " + head.sequence()

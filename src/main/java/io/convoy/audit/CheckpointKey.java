@@ -18,7 +18,10 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 
-/** Signs checkpoints. Its file holds the private key and the public one, each a line of Base64; deleted, it is made anew. */
+/**
+ * The Ed25519 key pair that signs audit checkpoints. Its file has two Base64 lines: the private key and the public key.
+ * A missing file is replaced by a new key pair.
+ */
 final class CheckpointKey {
 
     private final PrivateKey secret;
@@ -38,11 +41,15 @@ final class CheckpointKey {
         } catch (IOException e) {
             throw new UncheckedIOException("The key for the audit log's checkpoints cannot be stored in " + file, e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Java makes no keys for the audit log's checkpoints", e);
+            throw new IllegalStateException("Java cannot generate a key for the audit log's checkpoints", e);
         }
     }
 
-    /** @param place where the text is from, for the message */
+    /**
+     * Parses the two lines of a key file.
+     *
+     * @param origin where the text comes from, for the error message
+     */
     static CheckpointKey of(String text, String place) {
         List<String> lines = text.lines().toList();
         try {

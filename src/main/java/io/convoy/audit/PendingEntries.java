@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What transactions under way have to tell. It is written as the last thing before they commit: whoever has the chain's head waits
- * for nobody, so that no two transactions ever wait for each other because of the log.
+ * Buffers the audit entries of open transactions and writes them immediately before the commit. The lock on the chain's
+ * head is therefore the last lock that a transaction takes, so the audit log cannot cause a deadlock.
  */
 @ApplicationScoped
 class PendingEntries {
@@ -25,13 +25,13 @@ class PendingEntries {
         this.clock = clock;
     }
 
-    /** Written when the caller's transaction commits, and not if it does not. */
+    /** Adds an entry that is written only if the caller's transaction commits. */
     void add(PendingEntry entry) {
         AtTheEnd present = (AtTheEnd) transactions.getResource(PendingEntries.class);
         if (present == null) {
             present = new AtTheEnd(new ArrayList<>());
             transactions.putResource(PendingEntries.class, present);
-            // Interposed ones come after Hibernate's, which writes what is left of the transaction.
+            // An interposed synchronization runs after Hibernate's, which flushes the rest of the transaction.
             transactions.registerInterposedSynchronization(present);
         }
         present.entries.add(entry);
@@ -73,7 +73,7 @@ class PendingEntries {
 
         @Override
         public void afterCompletion(int status) {
-            // Nothing is left to do: the entries are there, or nothing that they tell of is.
+            // No cleanup is needed: the entries were committed or rolled back with the changes that they describe.
         }
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.audit;
 import io.convoy.base.Actor;
 import java.time.Instant;
 
-/** An act that has no time and no place in the chain yet. */
+/** An audit entry that has no timestamp or sequence number yet, because its transaction has not committed. */
 record PendingEntry(Actor actor, String act, String subject, String details) {
 
     AuditAct at(Instant now) {

@@ -7,7 +7,7 @@ import jakarta.transaction.Transactional;
 import java.util.List;
 import org.jboss.logging.Logger;
 
-/** Everything in the database that cannot be read at this moment; the log is told once of each. */
+/** Collects the database rows that currently cannot be read, and logs each of them once. */
 @ApplicationScoped
 public class SetAside {
 

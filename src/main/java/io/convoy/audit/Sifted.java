@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Rows that could be read, and what is wrong with the others: one wrong row never stops the rest. */
+/**
+ * The values of the rows that could be read, and the errors of those that could not. One corrupt row never prevents
+ * reading the others.
+ */
 public record Sifted<T>(List<T> read, List<Unreadable> unreadable) {
 
     public Sifted {
@@ -15,10 +18,10 @@ public record Sifted<T>(List<T> read, List<Unreadable> unreadable) {
     }
 
     /**
-     * Reads each row by itself.
+     * Converts each row separately and collects the failures.
      *
-     * @param kind of what the rows hold, as in {@link Unreadable}
-     * @param name what a row is called, readable or not
+     * @param kind what the rows hold, as in {@link Unreadable}
+     * @param nameOf returns the name of a row; it must also work for an unreadable row
      */
     public static <R, T> Sifted<T> of(String kind, Stream<R> rows, Function<R, String> name, Function<R, T> reader) {
         List<T> read = new ArrayList<>();
@@ -27,7 +30,7 @@ public record Sifted<T>(List<T> read, List<Unreadable> unreadable) {
             try {
                 read.add(reader.apply(row));
             } catch (RuntimeException e) {
-                // A database that is away makes no row unreadable.
+                // A database outage is not the row's fault, so it is rethrown.
                 if (DatabaseTrouble.in(e).isPresent()) {
                     throw e;
                 }

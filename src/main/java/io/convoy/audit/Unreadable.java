@@ -1,14 +1,14 @@
 package io.convoy.audit;
 
 /**
- * One thing in the database that cannot be read; it is set aside, and all others go on.
+ * A database row that cannot be read. Convoy skips it and continues with the other rows.
  *
- * @param kind for example {@code cluster}, {@code hold} or {@code plan}
- * @param reason what is wrong with it, and what to do where that is known
+ * @param kind what the row holds, for example {@code cluster}, {@code hold} or {@code plan}
+ * @param reason what is wrong with the row and, if known, how to fix it
  */
 public record Unreadable(String kind, String name, String reason) {
 
-    /** For people: {@code cluster orders: …}. */
+    /** Returns a readable description such as {@code cluster orders: …}. */
     @Override
     public String toString() {
         return kind + " " + name + ": " + reason;

@@ -2,9 +2,9 @@ package io.convoy.audit;
 
 import java.util.List;
 
-/** Knows which rows of its tables cannot be read. One for each feature that keeps some. */
+/** Reports the unreadable rows in a feature's tables. Each feature that stores rows has one implementation. */
 public interface UnreadableRows {
 
-    /** Joins the caller's transaction. */
+    /** Returns the rows that cannot be read. The query runs in the caller's transaction. */
     List<Unreadable> unreadable();
 }

@@ -1,4 +1,4 @@
-/** The append-only, hash-chained record of every decision and act. */
+/** The append-only, hash-chained log of all decisions and actions, and the registry of unreadable database rows. */
 @NullMarked
 package io.convoy.audit;
 
