@@ -3,7 +3,7 @@ package io.convoy.base;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** Who decided or did something: a person or a token's name, or Convoy itself. */
+/** The author of a decision or action: a person, a named token, or Convoy itself. */
 public record Actor(@JsonValue String name) {
 
     public static final Actor CONVOY = new Actor("convoy");
@@ -15,12 +15,12 @@ public record Actor(@JsonValue String name) {
         }
     }
 
-    /** Somebody who asks with one of their tokens: the audit record names both. */
+    /** Returns the actor for a person who uses a token. The audit log shows both, as {@code person/token}. */
     public static Actor withToken(String person, String token) {
         return new Actor(person + "/" + token);
     }
 
-    /** The same for all tokens of one person. */
+    /** Returns the name without the token part, which is the same for all tokens of one person. */
     public String person() {
         int slash = name.indexOf('/');
         return slash < 0 ? name : name.substring(0, slash);

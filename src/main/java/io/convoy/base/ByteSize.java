@@ -16,7 +16,11 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         }
     }
 
-    /** Reads {@code 1.5GiB}; throws {@link IllegalArgumentException} with the accepted form. */
+    /**
+     * Parses a size such as {@code 1.5GiB}.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message describes the accepted format
+     */
     public static ByteSize parse(String text) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
@@ -33,7 +37,10 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         throw new IllegalStateException("Every unit of the pattern is in the list");
     }
 
-    /** As short as may be without rounding: read again, it is the same. */
+    /**
+     * Formats the size without rounding, so that parsing the text gives the same value. It falls back to bytes if the
+     * short form would round.
+     */
     public String exact() {
         return parse(toString()).equals(this) ? toString() : bytes + "B";
     }
@@ -42,12 +49,12 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         return new ByteSize(bytes + other.bytes);
     }
 
-    /** The next power of two that is not smaller. */
+    /** Returns the smallest power of two that is at least this size. */
     public ByteSize roundedUp() {
         return bytes <= 1 ? this : new ByteSize(Long.highestOneBit(bytes - 1) << 1);
     }
 
-    /** The last power of two that is not larger. */
+    /** Returns the largest power of two that is at most this size. */
     public ByteSize roundedDown() {
         return new ByteSize(Long.highestOneBit(bytes));
     }
@@ -57,7 +64,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         return Long.compare(bytes, other.bytes);
     }
 
-    /** The shortest form in the largest fitting unit, for example {@code 1.5GiB}. */
+    /** Formats the size in the largest fitting unit with at most one decimal, for example {@code 1.5GiB}. */
     @Override
     public String toString() {
         double amount = bytes;

@@ -34,7 +34,7 @@ public record Digest(@JsonValue String value) {
         }
     }
 
-    /** The first twelve hexadecimal digits, for people. */
+    /** Returns the first twelve hexadecimal digits, for display. */
     public String brief() {
         return value.substring(7, 19);
     }

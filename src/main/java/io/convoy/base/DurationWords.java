@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people write them, {@code 2 d 3 h}, {@code 5 min}, {@code 20 s}; and moments. */
+/**
+ * Formats and parses readable durations such as {@code 2 d 3 h}, {@code 5 min} and {@code 20 s}, and formats instants.
+ */
 public final class DurationWords {
 
     private static final Pattern PART =
@@ -31,12 +33,12 @@ public final class DurationWords {
 
     private DurationWords() {}
 
-    /** To the second, with its zone: {@code 2026-12-17 12:19:45Z}. */
+    /** Formats an instant in UTC to the second: {@code 2026-12-17 12:19:45Z}. */
     public static String moment(Instant instant) {
         return MOMENT.format(instant);
     }
 
-    /** In its two largest units. */
+    /** Formats a duration in its two largest non-zero units, such as {@code 2 d 3 h}. */
     public static String of(Duration duration) {
         List<String> words = new ArrayList<>();
         add(words, duration.toDaysPart(), "d");
@@ -53,8 +55,9 @@ public final class DurationWords {
     }
 
     /**
-     * Reads {@code 90s}, {@code 5 min}, {@code 2h30m}, {@code 500ms} and {@code PT90S}; throws {@link IllegalArgumentException}
-     * with the accepted form.
+     * Parses forms such as {@code 90s}, {@code 5 min}, {@code 2h30m}, {@code 500ms} and {@code PT90S}.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message describes the accepted forms
      */
     public static Duration parse(String text) {
         Matcher part = PART.matcher(text);

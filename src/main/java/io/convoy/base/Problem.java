@@ -1,12 +1,12 @@
 package io.convoy.base;
 
 /**
- * One thing that is wrong with what somebody handed in, and what to do about it.
+ * One error in a submitted document or request.
  *
- * @param line one-based line in the file, 0 where there is none
- * @param column one-based column, 0 where there is none
- * @param pointer JSON pointer (RFC 6901) to the value, empty for the whole document
- * @param message what is wrong, and what to do
+ * @param line the one-based line in the file, or 0 if unknown
+ * @param column the one-based column, or 0 if unknown
+ * @param pointer the JSON pointer (RFC 6901) to the value; empty for the whole document
+ * @param message what is wrong and how to fix it
  */
 public record Problem(int line, int column, String pointer, String message) {
 

@@ -4,19 +4,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A request that Convoy understood and will not carry out; the API answers it as an RFC 9457 problem. */
+/**
+ * Thrown when Convoy understands a request but will not carry it out. The API turns it into an RFC 9457 problem
+ * response.
+ */
 public final class Refusal extends RuntimeException {
 
-    /** Why it was refused. */
+    /** The reason for the refusal, which determines the HTTP status. */
     public enum Kind {
         NOT_FOUND,
         CONFLICT,
         INVALID,
         LOCKED,
         TOO_LARGE,
-        /** Somebody else has changed meanwhile what was to be replaced. */
+        /** The version that the request wants to replace has been changed in the meantime. */
         CHANGED,
-        /** It does not say over which version it is written. */
+        /** The request does not state which version it replaces, although that is required. */
         UNCONDITIONAL
     }
 
@@ -47,7 +50,7 @@ public final class Refusal extends RuntimeException {
         return new Refusal(Kind.INVALID, detail, problems, Optional.empty());
     }
 
-    /** A request with one thing wrong with it; {@code pointer} says where, as in {@link Problem}. */
+    /** Creates a refusal for a single invalid value, whose location is a JSON pointer as in {@link Problem}. */
     public static Refusal invalidAt(String pointer, String message) {
         return invalid(message, List.of(Problem.at(pointer, message)));
     }

@@ -22,13 +22,13 @@ public record SecretReference(@JsonValue String value) {
     private static final Pattern FORM =
             Pattern.compile("env:[A-Za-z_][A-Za-z0-9_]*|file:[^\\p{Cntrl}]+|kubernetes:[^/]+/.+");
 
-    /** Bytes; a key store's password or a PEM key is far shorter. */
+    /** The maximum number of bytes read from a secret file. A key store password or PEM key is far shorter. */
     private static final int LONGEST = 65_536;
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public SecretReference {
         if (!isValid(value)) {
-            // The text may be the secret itself: never repeat it.
+            // The text may be the secret itself, so the message must not repeat it.
             throw new IllegalArgumentException("This is not a reference to a secret: write env:NAME, file:/path or"
                     + " kubernetes:namespace/name, never the secret itself");
         }
@@ -58,12 +58,12 @@ public record SecretReference(@JsonValue String value) {
         return isAllowed() ? findAsConfigured(environment) : Optional.empty();
     }
 
-    /** Whether the server's configuration lets it be named from outside. */
+    /** Returns whether the server's configuration allows users to supply this reference. */
     public boolean isAllowed() {
         return Rules.configured().allow(this);
     }
 
-    /** Names the setting that would allow this reference. */
+    /** Returns advice that names the setting which would allow this reference. */
     public String describeAllowance() {
         if (isKubernetes()) {
             return KubernetesSecretName.of(this)
@@ -77,12 +77,15 @@ public record SecretReference(@JsonValue String value) {
                 : "put the secret into a file in one of convoy.secrets.directories";
     }
 
-    /** For references that stand in the server's own configuration, which nobody writes from outside. */
+    /**
+     * Reads the secret without applying the access rules. Use it only for references from the server's own
+     * configuration, which users cannot write.
+     */
     public String readAsConfigured(Map<String, String> environment) {
         return findAsConfigured(environment::get).orElseThrow(this::unavailable);
     }
 
-    /** As {@link #readAsConfigured}, for a secret that need not be there. */
+    /** Reads the secret like {@link #readAsConfigured}, but returns empty if it is unavailable. */
     public Optional<String> findAsConfigured(UnaryOperator<@Nullable String> environment) {
         String place = value.substring(value.indexOf(':') + 1);
         if (value.startsWith("env:")) {
@@ -141,7 +144,7 @@ public record SecretReference(@JsonValue String value) {
             kubernetes = List.copyOf(kubernetes);
         }
 
-        /** As the server's configuration has them in {@code convoy.secrets}. */
+        /** Reads the rules from the {@code convoy.secrets} settings. */
         static Rules configured() {
             Config config = ConfigProvider.getConfig();
             return new Rules(
@@ -175,7 +178,7 @@ public record SecretReference(@JsonValue String value) {
 
         private boolean allowFile(Path file) {
             try {
-                // Where links lead counts, not where they stand.
+                // A symbolic link is judged by its target, not by its own location.
                 Path real = file.toRealPath();
                 return Files.isRegularFile(real)
                         && directories.stream()

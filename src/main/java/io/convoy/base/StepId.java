@@ -13,7 +13,7 @@ public record StepId(@JsonValue String value) {
         }
     }
 
-    /** As a caller names it; a {@link Refusal} where it is none. */
+    /** Parses a step id from a request, and throws a {@link Refusal} if it is blank. */
     public static StepId parse(String text) {
         if (text.isBlank()) {
             throw Refusal.invalidAt("/step", "Name a step by its id, as in 210-rebuild");
@@ -21,7 +21,10 @@ public record StepId(@JsonValue String value) {
         return new StepId(text);
     }
 
-    /** Without the number in front, which changes when a step comes in between: {@code replicate-orders}. */
+    /**
+     * Returns the id without its leading number, for example {@code replicate-orders}. The number changes when a step
+     * is inserted before this one.
+     */
     public String word() {
         return value.replaceFirst("^\\d+-", "");
     }

@@ -1,4 +1,4 @@
-/** Words that every other package uses: typed ids, digests, actors, problems. */
+/** The value types that all other packages use: typed ids, digests, actors and problems. */
 @NullMarked
 package io.convoy.base;
 
