@@ -1,4 +1,4 @@
-/** Moves Apache Cassandra clusters: what is seen of them, how they are planned, and the handlers that act on them. */
+/** Migrates Apache Cassandra clusters. The subpackages observe clusters, create their plans and execute the steps. */
 @NullMarked
 package io.convoy.cassandra;
 

@@ -2,7 +2,10 @@ package io.convoy.cassandra.access;
 
 import java.io.IOException;
 
-/** What a command said of its end: of the way to a node, and not of the node's port. */
+/**
+ * Thrown when a jump command exits with an error message. The message describes the tunnel to the node, not the node's
+ * port.
+ */
 final class CommandEndedException extends IOException {
 
     CommandEndedException(String message) {

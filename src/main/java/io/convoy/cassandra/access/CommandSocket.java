@@ -14,7 +14,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The standard input and output of a program as a connection. It ends with the program, and the program with it. */
+/**
+ * A socket whose streams are the standard input and output of a child process. The socket is closed when the process
+ * exits, and closing the socket ends the process.
+ */
 final class CommandSocket extends Socket {
 
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -62,7 +65,9 @@ final class CommandSocket extends Socket {
         end();
     }
 
-    /** With whatever it has started: who is left holds the pipes open, and they are read to their end. */
+    /**
+     * Ends the process and its descendants. A surviving descendant would hold the pipes open and block their readers.
+     */
     private void end() {
         process.descendants().forEach(ProcessHandle::destroy);
         process.destroy();
@@ -80,15 +85,15 @@ final class CommandSocket extends Socket {
 
     @Override
     public void setTcpNoDelay(boolean on) {
-        // A pipe has none of these.
+        // A pipe has no TCP options.
     }
 
     @Override
     public void setKeepAlive(boolean on) {
-        // That is the program's business.
+        // Keep-alive is the responsibility of the child process.
     }
 
-    /** A pipe waits for ever: the program is ended when it takes too long. */
+    /** Reads the process's output. A pipe has no read timeout, so the timeout is enforced by ending the process. */
     private final class Answers extends FilterInputStream {
 
         Answers(InputStream pipe) {
@@ -148,7 +153,10 @@ final class CommandSocket extends Socket {
         }
     }
 
-    /** What the program said of its end, if it said something. Who goes on in the background may never say more. */
+    /**
+     * Throws the process's error output as an exception, if there is any. Only the available bytes are read, because a
+     * background descendant may keep the stream open forever.
+     */
     private void complain() throws IOException {
         try {
             boolean unused = process.waitFor(1, TimeUnit.SECONDS);

@@ -19,7 +19,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** The layer between Convoy and a node that failed (name, route, port, TLS, certificate, login), with what to do about it. */
+/**
+ * Diagnoses at which layer a connection to a node failed (DNS, route, port, TLS, certificate or login), and advises how
+ * to fix it.
+ */
 public final class FailedLayer {
 
     private static final List<FailedLayer> ALL = List.of(
@@ -89,7 +92,7 @@ public final class FailedLayer {
                             "it accepts connections, but does not answer. Look at the node's log: it may be starting, overloaded or"
                                     + " frozen"));
 
-    /** Whether its sign leaves no doubt; else the connection is tried once more. */
+    /** Whether the symptom identifies the cause without doubt. If it does not, the connection is probed once more. */
     private final boolean isCertain;
 
     private final Predicate<Throwable> sign;
@@ -118,7 +121,10 @@ public final class FailedLayer {
         return thrown -> pattern.matcher(String.valueOf(thrown.getMessage())).find();
     }
 
-    /** The layer that an exception names, the innermost cause first; none where a command has told in its own words. */
+    /**
+     * Returns the diagnosis that matches the exception, starting with its innermost cause. Returns empty if a jump
+     * command has reported its own error.
+     */
     static Optional<FailedLayer> of(Throwable thrown) {
         List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = thrown; cause != null && !causes.contains(cause); cause = cause.getCause()) {
@@ -134,8 +140,8 @@ public final class FailedLayer {
     }
 
     /**
-     * What failed, and what to do about it. Drivers often only say that a connection was closed: then it is tried once more, layer by
-     * layer. Nobody logs in for that.
+     * Returns what failed and how to fix it. Drivers often report only a closed connection, in which case the port is
+     * probed again layer by layer, without logging in.
      */
     public static Optional<String> explain(Throwable thrown, NodeSockets sockets) {
         return of(thrown)

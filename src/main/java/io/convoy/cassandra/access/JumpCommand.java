@@ -7,10 +7,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A program on Convoy's machine whose standard input and output are a connection to a port of a node that only the node itself, or a
- * machine near it, can reach: {@code ssh -W 127.0.0.1:{port} {address}}. It stands in the server's configuration, never in an inventory.
+ * A local command whose standard input and output tunnel to a node's port that Convoy cannot reach directly, such as
+ * {@code ssh -W 127.0.0.1:{port} {address}}. It is defined in the server's configuration, never in an inventory.
  *
- * @param words the program and its arguments, with {@code {address}}, {@code {port}} and {@code {cluster}}
+ * @param arguments the program and its arguments, with the placeholders {@code {address}}, {@code {port}} and {@code
+ *     {cluster}}
  */
 public record JumpCommand(String name, List<String> words) {
 
@@ -27,7 +28,10 @@ public record JumpCommand(String name, List<String> words) {
         return new JumpCommand(name, words);
     }
 
-    /** No shell reads the words: what an inventory says stays one of them. */
+    /**
+     * Returns a socket factory that tunnels to the node. No shell is involved, so a value from the inventory always
+     * stays within one argument.
+     */
     public ForeignSockets to(String cluster, String address) {
         return port -> open(words.stream()
                 .map(word -> word.replace("{cluster}", cluster)

@@ -5,11 +5,11 @@ import io.convoy.inventory.model.Route.Tls;
 import java.util.Optional;
 
 /**
- * One port of a node as the inventory says that it is spoken to.
+ * A node's CQL or JMX port, with the TLS settings that the inventory specifies for it.
  *
  * @param service {@code CQL} or {@code JMX}
- * @param place in the inventory, where its keys stand
- * @param endpoint as Convoy reaches it
+ * @param inventoryPath the inventory key that holds the port's settings, for error messages
+ * @param endpoint the address at which Convoy reaches the port
  */
 public record Listener(String service, String place, Endpoint endpoint, Optional<Tls> tls) {
 

@@ -10,9 +10,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Connections to one node, encrypted where the inventory says so.
+ * Opens sockets to one node, with TLS if the inventory requires it.
  *
- * @param way by which bytes get there
+ * @param transport opens the underlying unencrypted sockets, directly or through a tunnel
  */
 public record NodeSockets(Listener listener, ForeignSockets way, TlsContexts contexts) implements ForeignSockets {
 
@@ -25,7 +25,10 @@ public record NodeSockets(Listener listener, ForeignSockets way, TlsContexts con
         return encrypted(way.open(port), context, listener.tls().get().checksNames());
     }
 
-    /** What the inventory names as keys and certificates; an exception says which store is of no use, and why. */
+    /**
+     * Returns the TLS context for the key store and trust store in the inventory. The exception names the store that is
+     * unusable, and why.
+     */
     public SSLContext context(Tls tls) throws IOException {
         try {
             return contexts.of(tls);
@@ -34,7 +37,7 @@ public record NodeSockets(Listener listener, ForeignSockets way, TlsContexts con
         }
     }
 
-    /** A connection on which both sides have agreed; the plain one is closed where they have not. */
+    /** Performs the TLS handshake on a plain socket, and closes the socket if the handshake fails. */
     SSLSocket encrypted(Socket plain, SSLContext context, boolean checksNames) throws IOException {
         return new EncryptedSockets(way, listener.endpoint().host(), context, checksNames).encrypted(plain);
     }

@@ -15,11 +15,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How Convoy gets to the nodes of one cluster, by what the inventory says.
+ * The settings for connecting to the nodes of one cluster, as the inventory specifies them.
  *
- * @param commands those of the server's configuration, by the names that inventories give them
- * @param forwarding through the platform that runs the node with an address
- * @param limit until a connection stands
+ * @param jumpCommands the commands from the server's configuration, by the names that inventories use
+ * @param portForwarder returns sockets that are forwarded through the platform which runs the node with a given address
  */
 public record NodeWays(
         Cluster cluster,
@@ -28,17 +27,17 @@ public record NodeWays(
         Function<String, ForeignSockets> forwarding,
         Duration limit) {
 
-    /** The one command that needs no configuration. */
+    /** The name of the built-in command that uses the platform's port forwarding and needs no configuration. */
     private static final String PORT_FORWARD = "port-forward";
 
-    /** To the CQL of a node, by the endpoint that the nodes name. */
+    /** Returns the socket factory for a node's CQL port, given the endpoint that the ring advertises. */
     public NodeSockets cql(Endpoint endpoint) {
         Endpoint reached = new Endpoint(route().to(endpoint.host()), endpoint.port());
         return new NodeSockets(
                 Listener.cql(reached, route().tls()), ForeignSockets.to(reached.host(), limit), contexts);
     }
 
-    /** To the JMX of a node, by the address that the other nodes know. */
+    /** Returns the socket factory for a node's JMX port, given the address by which its peers know it. */
     public NodeSockets jmx(String address) {
         Optional<Jmx> jmx = cluster.access().flatMap(Access::jmx);
         Endpoint reached = new Endpoint(route().to(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));

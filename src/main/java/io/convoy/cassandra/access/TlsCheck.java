@@ -10,14 +10,16 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Finds out whether a port and the inventory agree on encryption. Nothing is said on these connections. */
+/** Probes whether a port uses TLS as the inventory specifies. No application data is sent on these connections. */
 final class TlsCheck {
 
     private static final int SHORT_MILLIS = 1_000;
 
     private TlsCheck() {}
 
-    /** Returns where they agree, and throws what is in the way where they do not. */
+    /**
+     * Returns normally if the port's encryption matches the inventory, and otherwise throws the cause of the mismatch.
+     */
     static void of(NodeSockets sockets) throws IOException {
         int port = sockets.listener().endpoint().port();
         if (sockets.listener().tls().isEmpty()) {
@@ -26,10 +28,10 @@ final class TlsCheck {
         }
         try (Socket socket = sockets.open(port)) {
             socket.setSoTimeout(SHORT_MILLIS);
-            // With TLS 1.3 a node judges Convoy's certificate after the handshake.
+            // With TLS 1.3, a node reports a rejected client certificate only after the handshake.
             int unused = socket.getInputStream().read();
         } catch (SocketTimeoutException e) {
-            // It waits for a request: all is well.
+            // The node is waiting for a request, so it has accepted the connection.
         }
     }
 
@@ -44,11 +46,11 @@ final class TlsCheck {
                 throw new TlsExpectedException();
             }
         } catch (SocketTimeoutException e) {
-            // Whoever expects TLS answers its first message.
+            // The port does not use TLS: a TLS server would have answered the ClientHello.
         }
     }
 
-    /** Believes any certificate: only whether there is one is of interest. */
+    /** Creates a context that trusts every certificate. The probe only needs to know whether the port uses TLS. */
     private static SSLContext credulous() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -63,12 +65,12 @@ final class TlsCheck {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authentication) {
-            // Never asked.
+            // This method is never called, because Convoy is the client.
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authentication) {
-            // Whatever it is.
+            // Every certificate is accepted.
         }
 
         @Override

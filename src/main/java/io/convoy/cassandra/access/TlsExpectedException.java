@@ -2,7 +2,7 @@ package io.convoy.cassandra.access;
 
 import java.io.IOException;
 
-/** A port that is spoken to without encryption answers with it. */
+/** Thrown when a port expects TLS although the inventory specifies plain connections. */
 final class TlsExpectedException extends IOException {
 
     TlsExpectedException() {

@@ -1,6 +1,6 @@
 /**
- * How connections to Cassandra's nodes come about: encrypted, by another machine, and with words for the layer that fails. Its doors are
- * {@link NodeSockets} and {@link FailedLayer}.
+ * Opens sockets to Cassandra nodes, with TLS and tunnels where needed, and diagnoses failed connections. Start with
+ * {@link NodeSockets} and {@link ConnectionDiagnosis}.
  */
 @NullMarked
 package io.convoy.cassandra.access;

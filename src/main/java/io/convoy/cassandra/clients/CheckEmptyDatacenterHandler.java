@@ -16,11 +16,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Stops the run while clients send requests to a datacenter that has no data yet. Until it has replicas such requests fail; afterwards
- * they are answered "not found".
+ * Stops the run while clients send requests to a datacenter that has no data yet. Until the datacenter has replicas,
+ * such requests fail; afterwards they wrongly return no rows.
  *
- * <p>The counters are cumulative, so the step ends at its first poll unless it has seen requests, or a driver that may use all datacenters
- * has not tried the new nodes again since they began to admit logins.
+ * <p>The request counters are cumulative, so the step normally ends at its first poll. It waits longer if it has seen
+ * requests, or until drivers that may use all datacenters have had time to retry the new nodes after these began to
+ * accept logins.
  */
 @Singleton
 final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDatacenter> {
@@ -51,14 +52,15 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
             return ClientMessages.cannotRead(sample.unreadLiveNodes());
         }
         FillingDatacenter filling = new FillingDatacenter(datacenter, context);
-        // A second batch of keyspaces follows the comparison of the first.
+        // A later batch of keyspaces follows the comparison of the first batch, so the counters may include Convoy's
+        // own reads.
         ClientActivity.OwnReads ownReads =
                 step.followsComparison() ? ClientActivity.OwnReads.POSSIBLE : ClientActivity.OwnReads.NONE;
         ClientLog earlier = filling.openLog().acknowledge(datacenter, context);
         ClientActivity activity = earlier.compare(sample, ownReads, context);
         Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(earlier, sample, activity, context);
-        // A client's first requests cannot be told from its login, so they are alarming only until the client has been
-        // identified.
+        // A client's first requests cannot be distinguished from its login, so they raise an alert only until the
+        // client has been identified.
         ClientLog log = senders.isEmpty()
                 ? earlier.add(sample, activity, activity.hasUnknownSender())
                 : earlier.withoutAlert().add(sample, activity, false);
@@ -72,7 +74,7 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                 .orElseGet(() -> done(datacenter, log));
     }
 
-    /** The connected clients that are working now, or have worked here before and are not waived. */
+    /** Returns the connected clients that are not waived and that are sending requests or have sent some before. */
     private static Set<String> listSenders(
             ClientLog earlier, ClientSample sample, ClientActivity activity, StepContext context) {
         return sample.clients()

@@ -13,16 +13,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What applications did on the nodes of a datacenter between two samples.
+ * The requests that applications sent to the nodes of a datacenter between two samples.
  *
- * <p>The counters of the tables decide whether there were requests, because they ignore heartbeats and include clients that came and
- * went. The counters of the connections only tell who probably sent them.
+ * <p>The per-table counters decide whether there were requests, because they ignore heartbeats and include short-lived
+ * clients. The per-connection counters only indicate which client probably sent them.
  *
- * @param requests by table, without those that waived clients explain
- * @param workingClients the names of the clients that sent more than heartbeats to a node with such requests
- * @param hasUnknownSender whether a node had requests that no client of either sample explains
- * @param restartedNodes those that lost their counters in between
- * @param comparedTables those whose reads in this interval may be Convoy's own
+ * @param requests the request counts by table, without those that waived clients explain
+ * @param activeClients the names of the clients that sent more than heartbeats to a node with such requests
+ * @param hasUnknownSender whether a node had requests that no client in either sample explains
+ * @param restartedNodes the nodes that restarted between the samples and so lost their counters
+ * @param comparedTables the tables whose reads in this interval may come from Convoy's own comparison
  */
 record ClientActivity(
         Map<String, Long> requests,
@@ -33,16 +33,25 @@ record ClientActivity(
 
     static final ClientActivity NONE = new ClientActivity(Map.of(), Set.of(), false, Set.of(), Set.of());
 
-    /** A message can be a batch over several tables, and a node's counters are not all read at the same moment. */
+    /**
+     * The number of requests attributed to one message of a waived client. It exceeds one, because a message can be a
+     * batch over several tables and a node's counters are not read atomically.
+     */
     private static final int REQUESTS_PER_MESSAGE = 2;
 
-    /** An idle driver reads the ring and the schema after a change. That must not turn Convoy's own reads into a client's. */
+    /**
+     * The number of extra messages up to which a client still counts as idle. An idle driver rereads the ring and the
+     * schema after a change, which must not cause Convoy's own reads to be attributed to it.
+     */
     private static final int METADATA_MESSAGES = 50;
 
-    /** Whether Convoy may have compared rows between the samples. */
+    /** States whether Convoy itself may have read rows for a comparison between the samples. */
     enum OwnReads {
         NONE,
-        /** A comparison scans a table and then reads single rows of it, so reads of a scanned table count only beside a busy client. */
+        /**
+         * Convoy may have compared rows. A comparison scans a table and then reads single rows, so reads of a scanned
+         * table count only if a client is busy on that node.
+         */
         POSSIBLE
     }
 
@@ -57,7 +66,11 @@ record ClientActivity(
         return requests.isEmpty();
     }
 
-    /** @param underComparison the tables of which a comparison that began earlier may still read single rows */
+    /**
+     * Computes the activity between two samples.
+     *
+     * @param underComparison the tables from which an earlier comparison may still be reading single rows
+     */
     static ClientActivity between(
             ClientSample earlier,
             ClientSample now,
@@ -123,7 +136,10 @@ record ClientActivity(
             return requests;
         }
 
-        /** A counter that has fallen belongs to a table that was dropped and created again. */
+        /**
+         * Returns the increase of each counter that changed. A counter that decreased belongs to a table that was
+         * dropped and recreated, so its whole value is new.
+         */
         Map<String, Long> increase(Function<NodeSample, Map<String, Long>> counters) {
             Map<String, Long> increase = new TreeMap<>();
             counters.apply(now).forEach((name, count) -> {
@@ -152,7 +168,10 @@ record ClientActivity(
                     .sum();
         }
 
-        /** A client that has stopped or restarted may have sent requests before it did. */
+        /**
+         * Returns whether a client disconnected or restarted in the interval. Such a client may have sent requests
+         * before it did.
+         */
         boolean hasLostClient() {
             return before.clients().stream().filter(client -> !client.isTool()).anyMatch(client -> now.findClient(
                             client.name())

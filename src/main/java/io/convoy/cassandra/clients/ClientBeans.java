@@ -4,7 +4,7 @@ import io.convoy.cassandra.model.KnownTools;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Gives planning and the checks the same tools. */
+/** Produces the {@link KnownTools} that planning and the client checks share. */
 @Singleton
 final class ClientBeans {
 

@@ -19,12 +19,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a series of samples has shown of one datacenter. It lives in the run's notes and becomes a table of the evidence.
+ * The accumulated results of a series of client samples of one datacenter. The log is stored in the run notes and
+ * becomes a table in the evidence.
  *
+ * @param begun the time of the first sample
  * @param latest the sample with which the next one is compared
- * @param requests all that were counted, by table
+ * @param requests all counted requests, by table
  * @param clients every client that was connected at a sample, by name
- * @param lastRequest the latest sample that found new requests
+ * @param lastRequest the time of the latest sample that found new requests
  * @param alert the requests that the operator has not acknowledged yet
  * @param compared when each table last had reads that may be Convoy's own
  * @param gaps what could not be observed, one sentence each
@@ -39,16 +41,23 @@ record ClientLog(
         Map<String, Instant> compared,
         Set<String> gaps) {
 
-    /** A comparison reads the rows that it doubts again at every poll; it is over when a table has had no read for this long. */
+    /**
+     * The time without reads after which the comparison of a table counts as finished. A running comparison rereads
+     * doubtful rows at every poll.
+     */
     private static final Duration COMPARISON_PAUSE = Duration.ofMinutes(2);
 
-    /** A client can give itself a new name at every start. */
+    /** The number of logged clients is limited, because a client can use a new name at every start. */
     private static final int MOST_CLIENTS = 200;
 
-    /** One client as it was last seen. */
+    /**
+     * The last observation of one client.
+     *
+     * @param hasWorked whether the client has ever sent more than heartbeats
+     */
     record Sighting(String description, boolean isTool, boolean hasWorked) {}
 
-    /** Requests that arrived after {@code since}, by table. */
+    /** The unacknowledged requests that arrived after {@code since}, by table. */
     record Alert(Instant since, Map<String, Long> requests) {
 
         Alert {
@@ -76,7 +85,7 @@ record ClientLog(
                 .add(sample, ClientActivity.NONE, false);
     }
 
-    /** Tells what has happened since the latest sample. */
+    /** Returns the client activity between the log's latest sample and the given one. */
     ClientActivity compare(ClientSample sample, ClientActivity.OwnReads ownReads, StepContext context) {
         return ClientActivity.between(
                 latest,
@@ -86,7 +95,11 @@ record ClientLog(
                 client -> StepObjections.isWaived(context, client.waiverName()));
     }
 
-    /** Adds a sample and what happened before it; {@code isAlarming} makes its requests wait for the operator's acknowledgement. */
+    /**
+     * Returns a copy with the sample and the preceding activity added.
+     *
+     * @param raisesAlert whether new requests need the operator's acknowledgement
+     */
     ClientLog add(ClientSample sample, ClientActivity activity, boolean isAlarming) {
         Map<String, Sighting> seen = new TreeMap<>(clients);
         for (ConnectedClient client : sample.distinctClients()) {
@@ -129,7 +142,10 @@ record ClientLog(
         return new ClientLog(begun, latest, requests, clients, lastRequest, alert, compared, unobserved);
     }
 
-    /** The name has the alert's time, so that its waiver acknowledges these requests and no later ones. */
+    /**
+     * Returns the objection for the open alert, if there is one. Its name includes the alert's time, so that a waiver
+     * acknowledges these requests but no later ones.
+     */
     Optional<StepObjection> findAlertObjection(String datacenter) {
         return alert.map(
                 open -> StepObjection.waivable(
@@ -141,7 +157,10 @@ record ClientLog(
                                 + ". Correct the sender, which may be a periodic job, then waive this name; it covers no later request."));
     }
 
-    /** Closes the alert if the operator has waived it. Call it before adding a sample, whose requests the operator has not seen. */
+    /**
+     * Clears the alert if the operator has waived it. Call this before adding a sample, because the operator has not
+     * seen that sample's requests.
+     */
     ClientLog acknowledge(String datacenter, StepContext context) {
         boolean isWaived = findAlertObjection(datacenter)
                 .filter(objection -> StepObjections.isWaived(context, objection.name()))
@@ -153,13 +172,13 @@ record ClientLog(
         return new ClientLog(begun, latest, requests, clients, lastRequest, Optional.empty(), compared, gaps);
     }
 
-    /** Whether this client has sent more than heartbeats in any interval. */
+    /** Returns whether the client has sent more than heartbeats in any interval. */
     boolean hasWorked(String name) {
         Sighting client = clients.get(name);
         return client != null && client.hasWorked();
     }
 
-    /** How long it is since the last request was found, or since the log began. */
+    /** Returns the time from the last request, or from the start of the log, to the latest sample. */
     Duration quietFor() {
         return Duration.between(lastRequest.orElse(begun), latest.taken());
     }

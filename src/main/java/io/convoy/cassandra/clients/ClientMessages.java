@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The sentences that the checks of clients share. */
+/** The message texts that the client checks share. */
 final class ClientMessages {
 
     static final String METHOD =
@@ -22,7 +22,7 @@ final class ClientMessages {
 
     private ClientMessages() {}
 
-    /** Says how to keep a client in one datacenter. */
+    /** Returns driver-specific advice on how to restrict a client to one datacenter. */
     static String advise(ConnectedClient client, String datacenter) {
         return switch (ClientDriver.of(client.driver())) {
             case GOCQL -> "Give it DCAwareRoundRobinPolicy and a HostFilter (DataCentreHostFilter) for " + datacenter;
@@ -37,7 +37,7 @@ final class ClientMessages {
         return items.size() <= MOST_LISTED ? first : first + " and " + (items.size() - MOST_LISTED) + " more";
     }
 
-    /** For example {@code shop.orders (12), shop.carts (3)}. */
+    /** Formats request counts by table, for example {@code shop.orders (12), shop.carts (3)}. */
     static String listRequests(Map<String, Long> requests) {
         return listFirst(new TreeMap<>(requests)
                 .entrySet().stream()

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 /**
  * The clients and the request counters of one datacenter at one moment.
  *
- * @param nodes by address
- * @param unread why each of the other nodes could not be read
- * @param down those of the unread nodes that gossip has as down
+ * @param taken when the sample was taken
+ * @param nodes the sample of each node that could be read, by address
+ * @param unread the reason for each node that could not be read, by address
+ * @param down the unread nodes that gossip reports as down
  */
 record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, String> unread, Set<String> down) {
 
@@ -23,12 +24,15 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
         down = Set.copyOf(down);
     }
 
-    /** Compared with this sample, every request since a node's start is new. */
+    /** Returns a sample without nodes. Compared with it, every request since a node's start counts as new. */
     static ClientSample empty(Instant taken) {
         return new ClientSample(taken, Map.of(), Map.of(), Set.of());
     }
 
-    /** Keeps the earlier counters of nodes that could not be read, so that a later sample covers the gap. */
+    /**
+     * Returns a copy that keeps the previous counters of the nodes that could not be read, so that a later sample
+     * covers the gap.
+     */
     ClientSample completedFrom(ClientSample earlier) {
         Map<String, NodeSample> all = new TreeMap<>(earlier.nodes);
         all.keySet().retainAll(unread.keySet());
@@ -36,7 +40,7 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
         return new ClientSample(taken, all, unread, down);
     }
 
-    /** The unread nodes that may serve clients, each with the reason. */
+    /** Returns the unread nodes that are not down and so may serve clients, each with the reason. */
     Map<String, String> unreadLiveNodes() {
         Map<String, String> live = new TreeMap<>(unread);
         live.keySet().removeAll(down);
@@ -47,14 +51,14 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
         return nodes.values().stream().flatMap(node -> node.clients().stream());
     }
 
-    /** One entry for each client, tools included, sorted by name. */
+    /** Returns one entry for each client, including tools, sorted by name. */
     List<ConnectedClient> distinctClients() {
         Map<String, ConnectedClient> byName = new TreeMap<>();
         clients().forEach(client -> byName.putIfAbsent(client.name(), client));
         return List.copyOf(byName.values());
     }
 
-    /** For example {@code gocql v1.7.0, from 10.0.0.7, on 10.2.1.1, 10.2.1.2}. */
+    /** Describes a client, for example {@code gocql v1.7.0, from 10.0.0.7, on 10.2.1.1, 10.2.1.2}. */
     String describe(ConnectedClient client) {
         List<String> addresses = clients()
                 .filter(each -> each.name().equals(client.name()))

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the clients of a cluster. A cluster that cannot be reached at all is an exception. */
+/** Reads the clients and request counters of a cluster. The methods throw if the cluster cannot be reached at all. */
 interface ClientSampler {
 
     ClientSample sample(Cluster cluster, String datacenter, Instant now);
 
-    /** Lists the clients on the nodes of all other datacenters, as far as these answer. */
+    /** Lists the clients on the nodes of all other datacenters. Nodes that do not respond are skipped. */
     List<ConnectedClient> listClientsOutside(Cluster cluster, String datacenter);
 
-    /** Reads a keyspace's replication; empty if the keyspace is gone. */
+    /** Returns a keyspace's replication, or empty if the keyspace does not exist. */
     Optional<Replication> findReplication(Cluster cluster, String keyspace);
 }

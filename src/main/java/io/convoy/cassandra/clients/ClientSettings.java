@@ -4,11 +4,13 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** How long Convoy waits for clients. */
+/** The settings of the checks for Cassandra clients. */
 @ConfigMapping(prefix = "convoy.cassandra.clients")
 interface ClientSettings {
 
-    /** How long a driver may take to try a node again that has refused its login. The default of gocql is 60 seconds. */
+    /**
+     * The maximum time that a driver takes to retry a node that refused its login. The default of gocql is 60 seconds.
+     */
     @WithDefault("70s")
     Duration reconnectWait();
 }

@@ -3,16 +3,18 @@ package io.convoy.cassandra.clients;
 import java.time.Duration;
 import java.time.Instant;
 
-/** How often the checks of clients poll. */
+/** The poll intervals and the quiet period that the client checks share. */
 final class ClientTimes {
 
-    /** While a check waits for the operator. */
+    /** The poll interval while a check waits for the operator. */
     static final Duration POLL = Duration.ofSeconds(5);
 
-    /** The quiet time where no periodic job is expected. */
+    /** The time without requests that a check requires if no periodic job is expected. */
     static final Duration SHORT_QUIET = Duration.ofSeconds(10);
 
-    /** A client that connects only for some minutes is still named. */
+    /**
+     * The maximum time between samples. It is short enough to identify a client that connects for only a few minutes.
+     */
     private static final Duration LONGEST_POLL = Duration.ofMinutes(1);
 
     private ClientTimes() {}

@@ -6,28 +6,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All connections of one client to one node.
+ * The connections of one client to one node, summed up.
  *
- * @param name see {@link ClientName}
- * @param addresses the first few from which it connects
- * @param messages what these connections have sent, heartbeats included
+ * @param name the client's name as defined by {@link ClientName}
+ * @param addresses the first few addresses from which the client connects
+ * @param messages the number of messages sent on these connections, including heartbeats
  */
 record ConnectedClient(
         String name, String driver, List<String> addresses, int connections, long messages, boolean isTool) {
 
     static final int MOST_ADDRESSES = 5;
 
-    /** Of the common drivers gocql has the most frequent heartbeat, one in five seconds. */
+    /**
+     * A lower bound for the heartbeat interval of drivers. Among common drivers, gocql has the shortest at five
+     * seconds.
+     */
     private static final Duration SHORTEST_HEARTBEAT = Duration.ofSeconds(4);
 
-    /** The login, and what a driver reads about the ring. */
+    /** The number of messages that a new connection needs to log in and to read the ring's metadata. */
     private static final int MESSAGES_TO_CONNECT = 10;
 
     ConnectedClient {
         addresses = List.copyOf(addresses);
     }
 
-    /** The name by which an operator waives this client. */
+    /** Returns the name by which an operator waives this client. */
     String waiverName() {
         return "client:" + name;
     }
@@ -36,14 +39,20 @@ record ConnectedClient(
         return ClientDriver.of(driver).mayUseAllDatacenters();
     }
 
-    /** A connection that closes takes its count along, so this is an estimate. */
+    /**
+     * Estimates the number of messages since an earlier sample. It is not exact, because the count of a closed
+     * connection is lost.
+     */
     long messagesSince(Optional<ConnectedClient> earlier) {
         return earlier.filter(before -> before.messages <= messages)
                 .map(before -> messages - before.messages)
                 .orElse(messages);
     }
 
-    /** How many more messages it has sent than logins and heartbeats explain; negative if fewer. */
+    /**
+     * Returns how many more messages the client has sent than logins and heartbeats explain. The result is negative if
+     * it has sent fewer.
+     */
     long extraMessagesSince(Optional<ConnectedClient> earlier, Duration interval) {
         int opened = Math.max(
                 0, connections - earlier.map(ConnectedClient::connections).orElse(0));

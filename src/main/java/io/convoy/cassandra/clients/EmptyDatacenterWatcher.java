@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns of clients that use a new datacenter between its first user keyspace and the end of its verification. It does not stop the run:
- * such clients miss rows until the rebuild has ended, so a stop would prolong the harm.
+ * Warns about clients that use a new datacenter between the replication of its first user keyspace and the end of its
+ * verification. It does not stop the run: such clients miss rows until the rebuild has ended, so stopping would prolong
+ * the harm.
  */
 @Singleton
 final class EmptyDatacenterWatcher implements RunWatcher {
@@ -46,7 +47,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 Optional<Outcome> found = watch(filling, datacenter, context);
                 warning = warning.or(() -> found);
             } else if (!filling.isVerified()) {
-                // A run of an earlier release may be past this point without ever having been watched.
+                // A run that an earlier release started may be past the verification without having a log.
                 filling.findLog().ifPresent(log -> filling.keep(addSample(log, datacenter, context)));
                 filling.markVerified();
             }
@@ -85,7 +86,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         }
     }
 
-    /** The new datacenters of the plan in which a user keyspace has got replicas. */
+    /** Returns the plan's new datacenters in which a user keyspace has been given replicas. */
     private static List<String> listFilledDatacenters(Position position) {
         return listFirstVerifications(position, 0)
                 .map(VerifyDatacenter::datacenter)
@@ -101,7 +102,10 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 .anyMatch(step -> step.datacenter().equals(datacenter));
     }
 
-    /** A comparison with {@code again} follows the cutover. */
+    /**
+     * Returns the initial comparisons from a step index on. Comparisons with {@code again} follow the cutover and are
+     * left out.
+     */
     private static Stream<VerifyDatacenter> listFirstVerifications(Position position, int fromStep) {
         return position.plan().steps().stream()
                 .skip(fromStep)

@@ -9,13 +9,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Follows the clients of a new datacenter from its first user keyspace until it has been verified. */
+/**
+ * Tracks the clients of a new datacenter in the run notes, from the replication of its first user keyspace until it has
+ * been verified.
+ */
 final class FillingDatacenter {
 
     private final String datacenter;
     private final StepContext context;
 
-    /** Marks in the notes that the watch has ended. */
+    /** The run note that records that the datacenter was verified and is no longer watched. */
     record Verified(Instant at) {}
 
     FillingDatacenter(String datacenter, StepContext context) {
@@ -27,7 +30,7 @@ final class FillingDatacenter {
         return context.notes().find(key(), ClientLog.class);
     }
 
-    /** Without an earlier sample, everything that the nodes have counted since their start is new. */
+    /** Returns the stored log or a new one. In a new log, all requests since the nodes started count as new. */
     ClientLog openLog() {
         return findLog().orElseGet(() -> ClientLog.beginWith(ClientSample.empty(context.now())));
     }
@@ -42,7 +45,10 @@ final class FillingDatacenter {
                         log.toMeasurement("Clients of " + datacenter + " before it was verified", context, blindSpots));
     }
 
-    /** Names the connected clients that have worked here, and the requests that wait for an acknowledgement. */
+    /**
+     * Returns an objection for each connected client that has sent requests, and one for requests that the operator has
+     * not acknowledged.
+     */
     List<StepObjection> listObjections(ClientLog log, Predicate<String> isWorking) {
         Stream<StepObjection> clients = log.latest().distinctClients().stream()
                 .filter(client -> isWorking.test(client.name()))
@@ -59,7 +65,10 @@ final class FillingDatacenter {
         return context.notes().find(verifiedKey(), Verified.class).isPresent();
     }
 
-    /** A run of an earlier release has no log, so nothing is known of it. */
+    /**
+     * Returns whether the run is rolling back before the datacenter was verified. Returns false for a run of an earlier
+     * release, which has no log to tell from.
+     */
     boolean isRolledBackUnverified() {
         return context.direction() == RunState.Direction.BACK && findLog().isPresent() && !isVerified();
     }

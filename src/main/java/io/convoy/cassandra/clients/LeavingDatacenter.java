@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Follows the clients of a datacenter from the proof that none is left until its replicas are withdrawn. */
+/**
+ * Tracks the clients of a datacenter that will be removed, from the proof that no client is left until its replicas are
+ * withdrawn.
+ */
 final class LeavingDatacenter {
 
     private static final String SWITCHED_OFF =
@@ -31,10 +34,11 @@ final class LeavingDatacenter {
     }
 
     /**
-     * Names the applications that are connected.
+     * Returns an objection for each application that is connected.
      *
-     * @param allowsIdlePools whether a client is left out that sends only heartbeats, is connected to another datacenter too, and has a
-     *     driver that keeps pools to all nodes. Any other idle client may be a forgotten job between two runs.
+     * @param allowsIdlePools whether to ignore a client that sends only heartbeats, is also connected to another
+     *     datacenter, and has a driver that keeps pools to all nodes. Any other idle client may be a forgotten job
+     *     between two executions.
      */
     List<StepObjection> listConnected(ClientSample sample, ClientActivity activity, boolean allowsIdlePools) {
         List<ConnectedClient> connected = new ArrayList<>(sample.distinctClients());
@@ -58,7 +62,7 @@ final class LeavingDatacenter {
                 .toList();
     }
 
-    /** The log that began with the last sample of the proof. */
+    /** Returns the log that starts with the last sample of the proof, if there is one. */
     Optional<ClientLog> findLog() {
         return context.notes().find(key(), ClientLog.class);
     }

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads the virtual tables and the JMX counters of each node. */
+/** Samples clients by reading each node's virtual tables and JMX counters. */
 @Singleton
 final class NodeClientSampler implements ClientSampler {
 
@@ -80,8 +80,8 @@ final class NodeClientSampler implements ClientSampler {
 
     private NodeSample read(ClusterConnections link, String address, Instant now) {
         NodeViews views = new NodeViews(link.cql(address));
-        // Connections come first: a client that leaves meanwhile is then either listed or has all its requests in the
-        // counters.
+        // Connections are read first, so that a client that disconnects meanwhile is either listed or has all its
+        // requests in the counters.
         List<ConnectedClient> clients = readClients(views);
         JmxNode jmx = link.jmxNode(address);
         Map<String, Long> prepares = new TreeMap<>(RequestMetrics.readPrepares(jmx));

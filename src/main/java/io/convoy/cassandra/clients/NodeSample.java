@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The clients and the request counters of one node. The counters cover the keyspaces of applications only.
+ * The clients and the request counters of one node. The counters cover only the keyspaces of applications.
  *
- * @param startMillis when its process started
- * @param reads of single partitions, by {@code keyspace.table}, like {@code scans} and {@code writes}
- * @param conditionalWrites those that it has coordinated, in any keyspace
- * @param prepares the Paxos rounds in which it was a replica, by keyspace
+ * @param startMillis when the node's process started, in epoch milliseconds
+ * @param reads the single-partition reads by {@code keyspace.table}; {@code scans} and {@code writes} have the same
+ *     keys
+ * @param conditionalWrites the conditional writes that the node has coordinated, in any keyspace
+ * @param prepares the Paxos rounds in which the node was a replica, by keyspace
  */
 record NodeSample(
         Instant taken,
@@ -31,7 +32,10 @@ record NodeSample(
         clients = List.copyOf(clients);
     }
 
-    /** The counters with which the same process began. Its time is this sample's, because the node's clock is not Convoy's. */
+    /**
+     * Returns the state of the same process at its start. It keeps this sample's time, because the node's clock may
+     * differ from Convoy's.
+     */
     NodeSample atStart() {
         return new NodeSample(taken, startMillis, Map.of(), Map.of(), Map.of(), 0, Map.of(), List.of());
     }

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Waits until a datacenter has been quiet for the step's time: no application was connected at a sample, and no node coordinated a request
- * for an application's table, not even for a client that came and went. {@link ReturnedClientsGuard} continues from the last sample.
+ * Waits until a datacenter has been quiet for the step's quiet period. Quiet means that no application was connected at
+ * any sample and that no node coordinated a request for an application's table, even for a short-lived client. {@link
+ * ReturnedClientsGuard} continues from the last sample.
  */
 @Singleton
 final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNoClientsHandler.Memory> {
@@ -28,11 +29,11 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     private final ClientSampler sampler;
 
     /**
-     * How far the proof is.
+     * The progress of the proof, stored between polls.
      *
-     * @param taken when the quiet time began
+     * @param taken when the quiet period began
      * @param requests unused; earlier releases stored their sample here, and their proof starts again
-     * @param hasUnknownSender whether the quiet time began with requests that no client explains
+     * @param hasUnknownSender whether the quiet period began with requests that no client explains
      */
     record Memory(
             Instant taken,
@@ -58,7 +59,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     public Outcome advance(ProveNoClients step, StepContext context, StepMemory<Memory> memory) {
         LeavingDatacenter leaving = new LeavingDatacenter(sampler, step.datacenter(), context);
         ClientSample sample = leaving.sample();
-        // A node that gossip has as down may still serve clients, unless its port is closed.
+        // A node that gossip reports as down may still serve clients, unless it refuses connections.
         Map<String, String> unknown = new TreeMap<>(sample.unread());
         unknown.entrySet()
                 .removeIf(node ->
@@ -97,7 +98,10 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         return done(step, sample, quietSince, context);
     }
 
-    /** No client was sent to a datacenter that was never verified, so its rollback does not wait for periodic jobs. */
+    /**
+     * Returns the required quiet period. It is short in the rollback of a datacenter that was never verified, because
+     * no client or periodic job was directed there.
+     */
     private static Duration quietTime(ProveNoClients step, StepContext context) {
         return new FillingDatacenter(step.datacenter(), context).isRolledBackUnverified()
                 ? Collections.min(List.of(step.apart(), ClientTimes.SHORT_QUIET))

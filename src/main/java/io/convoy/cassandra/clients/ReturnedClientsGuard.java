@@ -27,10 +27,11 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Compares a datacenter's request counters with those of the proof that no client is left, at the point of no return and before each user
- * keyspace loses its replicas there. Days may lie in between, in which a periodic job shows itself.
+ * Checks that no client has returned to a datacenter since the proof that none was left. It compares the request
+ * counters at the point of no return and before each user keyspace loses its replicas there. Days may have passed since
+ * the proof, in which a periodic job can appear.
  *
- * <p>It protects clients, whose requests would fail, and not stored data.
+ * <p>This guard protects clients, whose requests would fail, rather than stored data.
  */
 @Singleton
 final class ReturnedClientsGuard implements DeletionGuard {
@@ -71,8 +72,8 @@ final class ReturnedClientsGuard implements DeletionGuard {
     private Optional<Outcome> check(String datacenter, Duration quiet, StepContext context) {
         LeavingDatacenter leaving = new LeavingDatacenter(sampler, datacenter, context);
         Optional<ClientLog> known = leaving.findLog();
-        // No client was sent to a datacenter that was never verified. One that uses it misses rows until the rollback
-        // withdraws it.
+        // No client was directed to a datacenter that was never verified. A client that uses it anyway misses rows
+        // until the rollback withdraws the replicas, so the guard must not delay that.
         if (known.isEmpty() && new FillingDatacenter(datacenter, context).isRolledBackUnverified()) {
             return Optional.empty();
         }
@@ -100,7 +101,10 @@ final class ReturnedClientsGuard implements DeletionGuard {
                         .flatMap(proof -> proof.await(datacenter, context.now())));
     }
 
-    /** The quiet time that the guard waits for itself where the step that proves it was overridden, or ran in an earlier release. */
+    /**
+     * The end of the quiet period that the guard itself waits for if the proof step was overridden or ran in an earlier
+     * release.
+     */
     record LateProof(Instant end) {
 
         Optional<Outcome> await(String datacenter, Instant now) {
@@ -113,7 +117,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
         }
     }
 
-    /** The datacenters that the step gives up, each with its quiet time. */
+    /** Returns the datacenters that the step gives up, each with its required quiet period. */
     private static Map<String, Duration> listProofs(Step step, Position position) {
         boolean isForward = position.direction() == RunState.Direction.FORWARD;
         Stream<ProveNoClients> proofs =

@@ -4,15 +4,18 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.util.List;
 
-/** Tools that work for a cluster, and are no clients that a migration has to wait for. */
+/**
+ * The settings that identify operational tools, such as Reaper and Medusa. A migration does not wait for their
+ * connections.
+ */
 @ConfigMapping(prefix = "convoy.cassandra.tools")
 interface ToolSettings {
 
-    /** Names of their users or applications; {@code *} stands for anything. */
+    /** The user names or application names of the tools; {@code *} matches any text. */
     @WithDefault("reaper,*-reaper,medusa,*-medusa,*exporter*")
     List<String> clients();
 
-    /** Keyspaces that they keep for themselves. */
+    /** The keyspaces in which the tools store their own data. */
     @WithDefault("reaper_db")
     List<String> keyspaces();
 }

@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the guards read from a cluster, and the long proofs that they poll. Every failed read is thrown. */
+/**
+ * The cluster operations that the deletion guards need: reads of the cluster's state, and polls of long-running
+ * comparisons and repairs. A failed read throws.
+ */
 interface ClusterProofs {
 
-    /** The ring and the replication of each keyspace, as one node lists them. */
+    /** The ring and the replication of each keyspace, as reported by one node. */
     record Placement(Ring ring, Map<String, Replication> keyspaces) {
 
         int countReplicas(String keyspace, String datacenter) {
@@ -34,8 +37,8 @@ interface ClusterProofs {
     /**
      * The hints of one node.
      *
-     * @param pendingFor addresses in other datacenters for which it lists hints
-     * @param written how many it has written since it started
+     * @param pendingFor the addresses in other datacenters for which the node has pending hints
+     * @param totalWritten the number of hints that the node has written since it started
      */
     record NodeHints(Set<String> pendingFor, long written) {}
 
@@ -43,20 +46,20 @@ interface ClusterProofs {
 
     List<Peer> listDownNodes(Cluster cluster, Ring ring);
 
-    /** Returns the hints by the node's address. */
+    /** Returns the hints of each node, by address. */
     Map<String, NodeHints> readHints(Cluster cluster, String datacenter, List<String> addresses);
 
     Mark readMark(Cluster cluster, List<String> addresses, Instant now);
 
-    /** Tells whether a replica can miss a write to the keyspace without any mark showing it. */
+    /** Returns whether a replica can miss a write to the keyspace without a {@link HintLossSnapshot} showing it. */
     boolean isPartlyUnhinted(Cluster cluster, String keyspace);
 
-    /** Polls a comparison once; when it is done, it has stored its mark. */
+    /** Polls a comparison once. When the comparison is done, it has stored its {@link HintLossSnapshot}. */
     Outcome compare(VerifyDatacenter comparison, StepContext context);
 
-    /** Polls a repair once; when it is done, it has kept its {@link RepairMark}. */
+    /** Polls a repair once. When the repair is done, it has stored its {@link RepairBaseline}. */
     Outcome repair(RepairKeyspace repair, StepContext context);
 
-    /** Returns the index of the last step of the plan that the run has begun, in either direction. */
+    /** Returns the index of the last step of the plan that the run has started, in either direction. */
     int findFurthestStep(RunId run);
 }

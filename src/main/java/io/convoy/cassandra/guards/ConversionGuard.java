@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets a keyspace leave SimpleStrategy for other replicas only after a repair that is still valid by the marks. The new strategy may
- * keep just one of a row's replicas, so that one must have every write.
+ * Allows a conversion from SimpleStrategy that changes a keyspace's replicas only after a repair, and only if no hint
+ * has been lost since that repair began. The new strategy may keep just one of a row's replicas, so that replica must
+ * have every write.
  */
 @Singleton
 final class ConversionGuard implements DeletionGuard {
@@ -41,7 +42,10 @@ final class ConversionGuard implements DeletionGuard {
         return findRepairAfter(step, position).map(ConversionGuard::loss);
     }
 
-    /** Before any node joins, plans of every release repair a keyspace after its change exactly if that moves replicas. */
+    /**
+     * Returns the repair that directly follows a replication change before any node has joined. Plans of every release
+     * have such a repair exactly if the change moves replicas.
+     */
     private static Optional<RepairKeyspace> findRepairAfter(Step step, Position position) {
         if (!(step instanceof SetReplication change)
                 || position.direction() == Direction.BACK
@@ -82,7 +86,8 @@ final class ConversionGuard implements DeletionGuard {
             if (!(outcome instanceof Outcome.Done)) {
                 return Optional.of(outcome);
             }
-            // Without hints no repair stays valid, so the one that has just ended is the best proof there is.
+            // If the nodes keep no hints, no repair stays valid, so the repair that has just ended is the best
+            // available proof.
             if (now.keepsHints()) {
                 return Optional.of(Outcome.waiting(
                         "Keyspace " + repair.keyspace() + " was repaired; the marks are read again", Duration.ZERO));

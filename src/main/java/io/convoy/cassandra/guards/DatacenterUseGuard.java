@@ -31,8 +31,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Lets no node leave or be deleted while a keyspace has replicas in its datacenter, for example one that was created during the run.
- * The point of no return is guarded in the same way, against keyspaces that no later step takes out of the old datacenter.
+ * Prevents a node from leaving or being deleted while a keyspace has replicas in its datacenter, for example a keyspace
+ * that was created during the run. It also guards the point of no return against keyspaces that no later step removes
+ * from the old datacenter.
  */
 @Singleton
 final class DatacenterUseGuard implements DeletionGuard {
@@ -61,7 +62,7 @@ final class DatacenterUseGuard implements DeletionGuard {
             return List.of(leave.datacenter());
         }
         if (step instanceof RetireNodes retire) {
-            // Other engines retire nodes too.
+            // Kafka plans also retire nodes, but have no new Cassandra datacenter.
             return PlanQueries.listNewDatacenters(plan).isEmpty() ? List.of() : List.of(retire.datacenter());
         }
         if (step instanceof DeleteCluster) {
@@ -105,7 +106,10 @@ final class DatacenterUseGuard implements DeletionGuard {
                 POLL_INTERVAL);
     }
 
-    /** SimpleStrategy places replicas on the nodes of every datacenter. */
+    /**
+     * Returns the keyspaces that have replicas in the datacenter. This includes SimpleStrategy keyspaces, which place
+     * replicas in every datacenter.
+     */
     private static Stream<String> listNeeding(ClusterProofs.Placement placement, String datacenter, Cluster cluster) {
         Stream<String> anywhere = placement.keyspaces().entrySet().stream()
                 .filter(keyspace -> !keyspace.getValue().isPerDatacenter()

@@ -21,10 +21,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Lets a datacenter give up replicas only when its nodes hold no hint for another datacenter. A hint stands for a write that the
- * staying side lacks, although the marks call the last comparison valid.
+ * Allows a datacenter to give up replicas only when its nodes hold no hints for another datacenter. Each such hint is a
+ * write that the remaining datacenter lacks, even though no hint was lost and the last comparison therefore counts as
+ * valid.
  *
- * <p>Guards run in the order of their names, so hints are delivered before {@link ReplicaComparisonGuard} compares.
+ * <p>Guards run in the alphabetical order of their class names, so hints are delivered before {@link
+ * ReplicaComparisonGuard} compares.
  */
 @Singleton
 final class HintDeliveryGuard implements DeletionGuard {
@@ -58,7 +60,7 @@ final class HintDeliveryGuard implements DeletionGuard {
             return Optional.empty();
         }
         Ring ring = proofs.readPlacement(context.cluster()).ring();
-        // ReplicaComparisonGuard objects to the nodes that are down.
+        // Nodes that are down are skipped here, because ReplicaComparisonGuard objects to them.
         List<String> down = proofs.listDownNodes(context.cluster(), ring).stream()
                 .map(Peer::address)
                 .toList();

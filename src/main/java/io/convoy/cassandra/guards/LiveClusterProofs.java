@@ -34,7 +34,10 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/** Reads real nodes, and polls the handlers of comparisons and repairs with a memory that is kept in the run's notes. */
+/**
+ * Gives the deletion guards access to real nodes. It polls the comparison and repair handlers with a step memory that
+ * is stored in the run notes.
+ */
 @Singleton
 final class LiveClusterProofs implements ClusterProofs {
 

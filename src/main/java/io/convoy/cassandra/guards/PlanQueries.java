@@ -9,7 +9,7 @@ import io.convoy.plan.model.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds steps in the plan of a run. Pure. */
+/** Pure queries on the steps of a change plan. */
 final class PlanQueries {
 
     private PlanQueries() {}

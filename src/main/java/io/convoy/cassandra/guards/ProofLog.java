@@ -6,10 +6,10 @@ import io.convoy.execution.run.StepContext;
 import java.time.Instant;
 import java.util.List;
 
-/** Collects the proofs of all keyspaces that leave a datacenter into one table of the evidence. */
+/** Collects the proofs for all keyspaces that leave a datacenter into one table of the evidence. */
 final class ProofLog {
 
-    /** What the marks take for granted. */
+    /** The evidence text that lists what hint loss snapshots, called marks in the evidence, cannot detect. */
     static final String HINT_ASSUMPTION =
             "The marks do not show hinted handoff or replication that was switched off and on again between two marks, or files that were lost on a running node. Hints that were truncated or whose delivery is paused may go unnoticed.";
 

@@ -21,13 +21,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Lets a keyspace give up replicas in one datacenter only while a comparison with the other datacenter holds, forwards and back.
+ * Allows a keyspace to give up replicas in one datacenter only while a comparison with the other datacenter is valid.
+ * This applies forwards and in a rollback.
  *
  * <ol>
- *   <li>A node that is down cannot report its marks, so the operator has to start it or name its loss.
- *   <li>The last comparison holds if no node was restarted and no hint was lost since it began. For counters, views and short-lived
- *       hints, which the marks do not cover, the leaving datacenter must also have coordinated no write since then.
- *   <li>Otherwise the guard compares again. It repeats that if the leaving datacenter took writes meanwhile that may have been missed.
+ * <li>A node that is down cannot report lost hints, so the operator must start it or accept its loss.
+ * <li>The last comparison is valid if no node was restarted and no hint was lost since it began. Hints do not cover
+ * counters, views and tables with short-lived hints; for these, the leaving datacenter must also have coordinated no
+ * write since then.
+ * <li>Otherwise the guard compares again. It repeats the comparison if the leaving datacenter meanwhile took writes
+ * that may have been missed.
  * </ol>
  */
 @Singleton
@@ -123,7 +126,10 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         return compareAgain(removal, missesHints, placement.ring(), down, context);
     }
 
-    /** Hints for a node that is down stay undelivered too, so the count says nothing then. */
+    /**
+     * Returns whether the leaving datacenter has more undelivered hints than at the comparison. The count is ignored
+     * while a node is down, because hints for that node stay undelivered too.
+     */
     private static boolean missesHints(ReplicaRemoval removal, Mark compared, Mark now, List<Peer> down) {
         return down.isEmpty() && now.hasMoreUndeliveredHints(compared, removal.leaving());
     }

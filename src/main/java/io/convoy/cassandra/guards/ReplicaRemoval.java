@@ -22,15 +22,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * One keyspace gives up replicas in one of two datacenters that the plan compares: in the old one after the point of no return, in the
- * new one in a rollback.
+ * The removal of one keyspace's replicas from one of two datacenters that the plan compares: from the old one after the
+ * point of no return, or from the new one in a rollback.
  *
- * @param compared the plan's first comparison of the keyspace
- * @param replicasLeft in the leaving datacenter after the step
+ * @param replicasLeft the number of replicas in the leaving datacenter after the step
+ * @param initialComparison the plan's first comparison of the keyspace
  */
 record ReplicaRemoval(String keyspace, String leaving, String staying, int replicasLeft, VerifyDatacenter compared) {
 
-    /** Lists what the step removes according to the plan alone. */
+    /** Lists the removals of a step according to the plan alone, without reading the cluster. */
     static List<ReplicaRemoval> listPlanned(Step step, Position position) {
         boolean isRollback = position.direction() == Direction.BACK;
         boolean changesReplicas =
@@ -56,7 +56,11 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
         return removals;
     }
 
-    /** k8ssandra-operator changes the keyspaces that it manages when its K8ssandraCluster is detached or deleted. */
+    /**
+     * Returns the keyspace's replica count in the datacenter after the step, or empty if the step does not affect it.
+     * k8ssandra-operator removes the replicas of the keyspaces that it manages when its K8ssandraCluster is detached or
+     * deleted.
+     */
     private static Optional<Integer> findReplicasLeft(Step step, String keyspace, String datacenter) {
         if (step instanceof SetReplication change) {
             return change.keyspace().equals(keyspace)
@@ -71,8 +75,8 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
     }
 
     /**
-     * Lists the removals that have not happened yet and that need a proof. A rollback needs none for a datacenter that was never
-     * complete: it differs from its source anyway, and no client was sent there.
+     * Lists the removals that have not happened yet and that need a proof. A rollback needs none for a datacenter that
+     * was never verified: it differs from its source anyway, and no client was directed there.
      */
     static List<ReplicaRemoval> listPending(Step step, Position position, StepContext context, ClusterProofs proofs) {
         int furthest =
@@ -97,12 +101,12 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
                         isFirst(comparison) && comparison.datacenter().equals(compared.datacenter()));
     }
 
-    /** Joins one property of the removals into a part of a loss's name. */
+    /** Joins the distinct values of one property of the removals with {@code +}, for use in the name of a loss. */
     static String joinNames(List<ReplicaRemoval> removals, Function<ReplicaRemoval, String> name) {
         return removals.stream().map(name).distinct().sorted().collect(Collectors.joining("+"));
     }
 
-    /** Names what is lost with a node that is down: it cannot say what it holds. */
+    /** Returns the objection for a node that is down and so cannot report which writes it holds. */
     static StepObjection nodeLoss(Peer node) {
         return StepObjection.loss(
                 "node",
@@ -118,7 +122,10 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
                 "Writes to " + keyspace + " that " + leaving + " has and " + staying + " lacks. " + reason);
     }
 
-    /** Compares this keyspace alone, in full or as far as the marks require. */
+    /**
+     * Returns a comparison of this keyspace alone: a full one, or one that is limited to what lost hints and restarts
+     * require.
+     */
     VerifyDatacenter toComparison(boolean isFull) {
         return new VerifyDatacenter(
                 compared.datacenter(), compared.source(), List.of(keyspace), compared.percent(), Optional.of(!isFull));

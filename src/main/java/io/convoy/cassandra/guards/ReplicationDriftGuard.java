@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a step's fixed replication from overwriting a change that was made during the run: replicas that the plan does not know of
- * would be removed without any comparison. It also refuses SimpleStrategy, or the way from it, while new nodes are in the ring.
+ * Prevents a step from overwriting a replication change that was made outside the run, because replicas that the plan
+ * does not know would be removed without a comparison. It also refuses a change to or from SimpleStrategy while new
+ * nodes are in the ring.
  */
 @Singleton
 final class ReplicationDriftGuard implements DeletionGuard {

@@ -1,4 +1,7 @@
-/** Repeats proofs before replicas or nodes of a Cassandra cluster are given up. Begin with {@link ReplicaComparisonGuard}. */
+/**
+ * The guards that repeat their proofs before replicas or nodes of a Cassandra cluster are removed. Start with {@link
+ * ReplicaComparisonGuard}.
+ */
 @NullMarked
 package io.convoy.cassandra.guards;
 

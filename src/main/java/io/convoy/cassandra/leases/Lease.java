@@ -3,9 +3,9 @@ package io.convoy.cassandra.leases;
 import io.convoy.base.RunId;
 
 /**
- * A setting that a run has changed for a while.
+ * A setting that a run has changed temporarily.
  *
- * @param place the node's address, or the tool that has it
- * @param original what it was before, and will be again
+ * @param location the address of the node, or the name of the tool, that has the setting
+ * @param originalValue the value before the change, which will be restored
  */
 public record Lease(RunId run, String place, String setting, String original) {}

@@ -15,7 +15,7 @@ import java.util.UUID;
 @IdClass(LeaseRow.Key.class)
 class LeaseRow {
 
-    /** Which setting of which place it is. */
+    /** The primary key, which identifies one setting of one node or tool of a cluster. */
     record Key(String cluster, String place, String setting) implements Serializable {}
 
     @Id

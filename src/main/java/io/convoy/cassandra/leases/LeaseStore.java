@@ -11,7 +11,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps leases in PostgreSQL; each call is a transaction of its own, so that an intent is safe before its effect. */
+/**
+ * Stores leases in PostgreSQL. Each call commits its own transaction, so that a lease is durable before the setting is
+ * changed.
+ */
 @ApplicationScoped
 class LeaseStore implements PanacheRepositoryBase<LeaseRow, LeaseRow.Key>, Leases {
 

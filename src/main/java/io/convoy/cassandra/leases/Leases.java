@@ -4,15 +4,21 @@ import io.convoy.base.ClusterName;
 import java.util.Collection;
 import java.util.List;
 
-/** The settings that Convoy has changed for a while: on record before they are changed, until they are as they were. */
+/**
+ * The store of temporarily changed settings. A lease is recorded before its setting is changed and is kept until the
+ * original value has been restored.
+ */
 public interface Leases {
 
     List<Lease> of(ClusterName cluster);
 
-    /** Clusters with some. */
+    /** Returns the clusters that have at least one lease. */
     List<ClusterName> clusters();
 
-    /** What is on record already stays as it is: what is seen now may be Convoy's own doing. */
+    /**
+     * Records leases. An existing lease keeps its original value, because the current value may be one that Convoy has
+     * set.
+     */
     void take(ClusterName cluster, Collection<Lease> leases);
 
     void end(ClusterName cluster, Collection<Lease> leases);

@@ -23,7 +23,7 @@ public abstract class Lender implements LeaseKind<List<Lease>> {
     /** Selects the leases of this kind. */
     public abstract List<Lease> own(List<Lease> all);
 
-    /** Restores the originals and ends the leases, as far as their places can be reached. */
+    /** Restores the original values and releases the leases, as far as their nodes or tools can be reached. */
     public abstract void giveBack(Cluster cluster, List<Lease> held);
 
     @Override

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How fast old nodes may send to new ones now. Pure.
+ * The rate at which old nodes may currently stream to new ones.
  *
- * @param wanted MiB a second that the plan names
- * @param share how much of it the clients bear at the moment
+ * @param plannedMebibytes the rate in MiB/s that the plan specifies, if any
+ * @param share the fraction of the full rate that the clients currently tolerate
  */
 record Pace(Optional<Long> wanted, double share) {
 
     private static final int ALL_LANES = 4;
     private static final int HALF_LANES = 2;
 
-    /** Cassandra's own, for nodes that have none and must be slowed down. */
+    /** Cassandra's default limit in MiB/s. It is the full rate for an unlimited node that must be slowed down. */
     private static final double USUAL = 24;
 
     static Pace of(Optional<Long> bytesPerSecond, Allowance allowance) {
@@ -28,7 +28,7 @@ record Pace(Optional<Long> wanted, double share) {
         return wanted.isEmpty() && share == 1;
     }
 
-    /** What a node's limits have to be, when these are its originals. */
+    /** Returns the stream limits that a node should have, given its original limits. */
     Map<String, Double> limits(Map<String, Double> originals) {
         Map<String, Double> limits = new HashMap<>(originals);
         SendingLimits.ACROSS.forEach(name -> limits.computeIfPresent(name, (same, original) -> across(original)));

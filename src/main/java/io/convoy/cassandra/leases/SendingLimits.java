@@ -13,8 +13,8 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /**
- * How fast one node may send streams, in MiB a second; 0 is without limit. Files that are sent whole have limits of their own, and what
- * goes to another datacenter is under its own and under the general ones.
+ * Reads and writes a node's outbound stream limits in MiB/s, where 0 means unlimited. Entire-SSTable streaming has
+ * separate limits. Streams to another datacenter are subject to both the inter-datacenter and the general limits.
  */
 final class SendingLimits {
 
@@ -52,7 +52,10 @@ final class SendingLimits {
         });
     }
 
-    /** The beans take whole numbers, and the old default of 200 Mbit/s is none in MiB. */
+    /**
+     * Writes one limit. The MBeans accept only integers, so a fractional value, such as the old default of 200 Mbit/s,
+     * is written in Mbit/s.
+     */
     private static void write(MBeanServerConnection beans, String name, double mebibytes)
             throws IOException, JMException {
         long whole = Math.round(mebibytes);

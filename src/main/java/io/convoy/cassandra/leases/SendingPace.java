@@ -22,8 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Sets how fast old nodes send while a datacenter is rebuilt: as fast as the plan says, and slower while clients wait. A call that runs
- * for hours is slowed down like this at once. The originals come back at the step's end, and when its run stands still.
+ * Throttles the streams of old nodes while a datacenter is rebuilt: to the rate in the plan, and further while client
+ * latency is high. A change takes effect immediately, even on a rebuild call that runs for hours. The original limits
+ * are restored when the step ends or the run pauses.
  */
 @Singleton
 public class SendingPace extends Lender {
@@ -51,7 +52,10 @@ public class SendingPace extends Lender {
                 .toList();
     }
 
-    /** Looks every ten seconds: a node that was restarted has its own limits again. */
+    /**
+     * Applies the current limits to the nodes, at most every ten seconds. It must be called repeatedly, because a
+     * restarted node reverts to its configured limits.
+     */
     public void keep(
             Cluster cluster, RunId run, Collection<String> nodes, Optional<Long> bytesPerSecond, Allowance allowance) {
         long now = System.nanoTime();
@@ -81,7 +85,7 @@ public class SendingPace extends Lender {
         Map<String, Double> changes = new HashMap<>(wanted);
         changes.entrySet().removeIf(limit -> isSame(limit.getValue(), current.getOrDefault(limit.getKey(), -1.0)));
         if (!changes.isEmpty()) {
-            // They are kept until the step ends: clients wait now and then.
+            // The leases are kept until the step ends, because client latency may rise again at any time.
             leases.take(cluster, taken(run, node, originals, wanted, held));
             limits.write(changes);
         }
@@ -104,7 +108,7 @@ public class SendingPace extends Lender {
         return Math.abs(one - other) < SAME;
     }
 
-    /** All that this cluster's nodes still lack of their own. */
+    /** Restores all stream limits that are still leased on the cluster's nodes. */
     public void giveBack(Cluster cluster) {
         lookedAt.remove(cluster.name());
         List<Lease> held = own(leases.of(cluster.name()));

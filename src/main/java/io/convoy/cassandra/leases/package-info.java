@@ -1,6 +1,6 @@
 /**
- * What Convoy changes on a cluster for a while and gives back, even after a crash: how fast nodes send, and whether Reaper repairs. Its
- * doors are {@link Leases} and {@link SendingPace}.
+ * Manages the settings that Convoy changes temporarily and restores even after a crash: stream limits, and whether
+ * Reaper repairs. Start with {@link Leases} and {@link RebuildStreamThrottle}.
  */
 @NullMarked
 package io.convoy.cassandra.leases;

@@ -20,7 +20,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** Convoy's connections to all clusters, one {@link ClusterConnections} for each. */
+/** Holds Convoy's connections to all Cassandra clusters, in one {@link ClusterConnections} for each cluster. */
 public final class CassandraConnections implements AutoCloseable {
 
     private final Logins logins;
@@ -31,7 +31,11 @@ public final class CassandraConnections implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool(daemons());
     private final Map<ClusterName, ClusterConnections> links = new ConcurrentHashMap<>();
 
-    /** @param commands by which inventories may have JMX reached, by their names */
+    /**
+     * Creates the registry without opening any connection.
+     *
+     * @param jumpCommands the commands that tunnel to JMX, by the names that inventories use
+     */
     public CassandraConnections(Logins logins, Patience patience, Map<String, JumpCommand> commands) {
         this.logins = logins;
         this.patience = patience;
@@ -44,7 +48,10 @@ public final class CassandraConnections implements AutoCloseable {
         this(logins, patience, Map.of());
     }
 
-    /** The link to a cluster; a new one when the inventory names other ways to it than before. */
+    /**
+     * Returns the shared connections to a cluster. They are replaced when the cluster's access settings, datacenters or
+     * target have changed.
+     */
     public ClusterConnections to(Cluster cluster) {
         return links.compute(cluster.name(), (name, known) -> {
             if (known != null && sameWay(known.cluster(), cluster)) {
@@ -57,12 +64,19 @@ public final class CassandraConnections implements AutoCloseable {
         });
     }
 
-    /** A link that its caller closes, to a cluster that is looked at once and may be anybody's. */
+    /**
+     * Opens separate connections to an untrusted cluster, without Convoy's own superuser login. The caller must close
+     * them.
+     */
     public ClusterConnections once(Cluster cluster) {
         return open(cluster, logins::ofStranger);
     }
 
-    /** Whether a node asks new connections to log in; throws {@link UnreachableException} if it fails before that. */
+    /**
+     * Returns whether a node requires new connections to log in.
+     *
+     * @throws UnreachableException if the connection fails before that is known
+     */
     public boolean requiresLogin(Cluster cluster, Endpoint node) {
         return sessions.requiresLogin(routed(ways(cluster).cql(node)));
     }
@@ -75,7 +89,7 @@ public final class CassandraConnections implements AutoCloseable {
         return patience;
     }
 
-    /** Threads for asking several nodes at a time; they do not keep the process alive. */
+    /** Returns the executor for querying several nodes in parallel. Its threads are daemons. */
     public ExecutorService threads() {
         return threads;
     }

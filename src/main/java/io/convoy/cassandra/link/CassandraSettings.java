@@ -8,25 +8,25 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How patient Convoy is with the nodes of Cassandra clusters. */
+/** The timeouts and jump commands for connections to Cassandra nodes. */
 @ConfigMapping(prefix = "convoy.cassandra.nodes")
 public interface CassandraSettings {
 
-    /** How long a connection may take to stand. */
+    /** The timeout for establishing a connection. */
     @WithDefault("3s")
     Duration connectTimeout();
 
-    /** How long a node may take to answer a question. */
+    /** The timeout for a node's response to one request. */
     @WithDefault("5s")
     Duration answerTimeout();
 
-    /** How long a change of the schema may take to be answered. */
+    /** The timeout for the response to a schema change. */
     @WithDefault("30s")
     Duration schemaChangeTimeout();
 
     /**
-     * Commands by which JMX is reached where it listens for the node itself only, by the names that inventories give them
-     * ({@code access.jmx.command}). See {@link JumpCommand}.
+     * The commands that tunnel to JMX on nodes where it listens on loopback only, by the names that inventories use in
+     * {@code access.jmx.command}. See {@link JumpCommand}.
      */
     Map<String, String> jmxCommands();
 

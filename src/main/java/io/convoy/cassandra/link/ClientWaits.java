@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Watches how long a cluster's clients wait, by the metrics of its coordinators, and says how much Convoy may do beside them. */
+/**
+ * Monitors a cluster's client latency through the metrics of its coordinators, and derives how much work Convoy may run
+ * concurrently.
+ */
 final class ClientWaits {
 
     private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
@@ -18,7 +21,10 @@ final class ClientWaits {
     private Allowance allowance = Allowance.FIRST;
     private long lookedAt = System.nanoTime() - FRESH_NANOS;
 
-    /** Asks all nodes at the same time, at most every two seconds; one that is silent does not count. */
+    /**
+     * Samples all nodes in parallel, at most every two seconds, and returns the adjusted limit. Nodes that do not
+     * respond are ignored.
+     */
     synchronized Allowance allowance(Collection<String> nodes, Function<String, StorageService> jmx, Executor threads) {
         if (System.nanoTime() - lookedAt < FRESH_NANOS) {
             return allowance;

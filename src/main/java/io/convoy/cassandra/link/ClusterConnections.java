@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Convoy's connections to one cluster, opened when they are needed. It remembers the members that it has seen, because the
- * inventory's contact points are gone at the end of a migration.
+ * Convoy's CQL and JMX connections to one cluster, which are opened on demand. It remembers the ring members that it
+ * has seen, because the inventory's contact points no longer exist at the end of a migration.
  */
 public final class ClusterConnections implements AutoCloseable {
 
@@ -32,7 +32,11 @@ public final class ClusterConnections implements AutoCloseable {
     private final Map<Endpoint, PinnedSession> sessions = new ConcurrentHashMap<>();
     private final Map<String, JmxNode> jmx = new ConcurrentHashMap<>();
 
-    /** @param platform where nodes are that nobody else knows of, asked when no other answers */
+    /**
+     * Creates the holder without opening any connection.
+     *
+     * @param platformEndpoints supplies the nodes that the platform knows; used only if no other node responds
+     */
     ClusterConnections(
             Cluster cluster,
             Function<Endpoint, CqlNode> openCql,
@@ -49,7 +53,10 @@ public final class ClusterConnections implements AutoCloseable {
         return cluster;
     }
 
-    /** CQL on any node that answers: a member seen before, a contact point, a node of the inventory or of the platform. */
+    /**
+     * Returns a CQL session to any node that responds. It tries known members, contact points, the inventory's nodes
+     * and finally the platform's nodes.
+     */
     public CqlNode anyCql() {
         Map<Endpoint, String> silent = new LinkedHashMap<>();
         return answering(doors.all(), silent)
@@ -77,7 +84,7 @@ public final class ClusterConnections implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** CQL on the node with this address. */
+    /** Returns the CQL session to the node with this address. */
     public CqlNode cql(String address) {
         return cql(doors.of(address));
     }
@@ -91,12 +98,14 @@ public final class ClusterConnections implements AutoCloseable {
         return ranges;
     }
 
-    /** How much Convoy may do on these nodes at the same time, as their clients bear it. */
+    /** Returns how much work Convoy may run concurrently on these nodes, based on their current client latency. */
     public Allowance allowance(Collection<String> nodes, Executor threads) {
         return clients.allowance(nodes, this::jmx, threads);
     }
 
-    /** At which consistency levels clients use these nodes; from the second sample on. */
+    /**
+     * Returns the consistency levels that clients use on these nodes. Rates are known only from the second sample on.
+     */
     public ClientHabits habits(Collection<String> nodes, Executor threads) {
         return requests.look(nodes, node -> RequestMetrics.of(jmxNode(node), new NodeViews(cql(node))), threads);
     }
@@ -109,7 +118,11 @@ public final class ClusterConnections implements AutoCloseable {
         return jmx.computeIfAbsent(address, openJmx);
     }
 
-    /** The ring as it is now: native endpoints by the address that a node has among its peers. */
+    /**
+     * Records the current ring and closes the connections to nodes that have left it.
+     *
+     * @param ring the native transport endpoint of each node, by the address that its peers know
+     */
     public void remember(Map<String, Endpoint> ring) {
         doors.remember(ring);
         ranges.remember(ring.keySet());
@@ -122,7 +135,7 @@ public final class ClusterConnections implements AutoCloseable {
                 .forEach(this::closeJmx);
     }
 
-    /** Sessions are opened again, with the logins that are right then. */
+    /** Closes all CQL sessions, so that they are reopened with the logins that are valid then. */
     public void logInAgain() {
         List.copyOf(sessions.keySet()).forEach(this::closeSession);
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where a cluster's CQL may be found, the likeliest first. */
+/** Lists the endpoints at which a cluster may accept CQL connections, the most likely one first. */
 public final class ContactPoints {
 
     public static final int NATIVE_PORT = 9042;
@@ -28,7 +28,7 @@ public final class ContactPoints {
         this.cluster = cluster;
     }
 
-    /** The door of a node, by the address that it has among its peers. */
+    /** Returns the CQL endpoint of a node, given the address by which its peers know it. */
     Endpoint of(String address) {
         return members.getOrDefault(address, presumedEndpoint(address));
     }
@@ -57,7 +57,10 @@ public final class ContactPoints {
         return doors;
     }
 
-    /** Until the ring tells its port, a node is taken to use the one ordered for it, or else that of the contact points. */
+    /**
+     * Guesses the endpoint of a node whose port the ring has not reported yet. A new node is assumed to use the port in
+     * its provisioning order, and any other node the port of the contact points.
+     */
     private Endpoint presumedEndpoint(String address) {
         boolean isNew = cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** CQL on exactly one node: what it answers is what this node knows. */
+/** A CQL session that is pinned to exactly one node, so that results reflect what this node knows. */
 public final class CqlNode {
 
     private final Endpoint endpoint;
@@ -25,7 +25,11 @@ public final class CqlNode {
     private final Patience patience;
     private final Function<Login, CqlNode> others;
 
-    /** @param others opens a session of somebody else's on the same node */
+    /**
+     * Wraps an open session.
+     *
+     * @param sessionOpener opens another session to the same node with a different login
+     */
     CqlNode(Endpoint endpoint, Login login, CqlSession session, Patience patience, Function<Login, CqlNode> others) {
         this.endpoint = endpoint;
         this.login = login;
@@ -38,25 +42,29 @@ public final class CqlNode {
         return endpoint;
     }
 
-    /** Whom this node takes Convoy for. */
+    /** Returns the login with which this session was opened. */
     public Login login() {
         return login;
     }
 
-    /** The same node for somebody else, in a session that the caller closes. */
+    /** Opens a new session to the same node with a different login. The caller must close it. */
     public CqlNode as(Login other) {
         return others.apply(other);
     }
 
-    /** All rows of a table that is small. */
+    /** Runs a query and returns all its rows. Use it only for small results. */
     public List<Row> rows(String query, Object... values) {
-        // Role tables are read by whichever replica is left; all else is the node's own.
+        // Consistency level ONE lets any remaining replica serve the role tables. All other queried tables are local to
+        // the node.
         SimpleStatement statement =
                 SimpleStatement.newInstance(query, values).setConsistencyLevel(DefaultConsistencyLevel.ONE);
         return run(statement, patience.answer());
     }
 
-    /** A change of the schema or of roles, answered when the nodes agree or the coordinator gave up waiting for that. */
+    /**
+     * Executes a schema or role change. It returns when the nodes agree on the schema or the coordinator has stopped
+     * waiting for that.
+     */
     public void change(String statement) {
         run(SimpleStatement.newInstance(statement), patience.schemaChange());
     }
@@ -66,8 +74,8 @@ public final class CqlNode {
             return session.execute(statement.setTimeout(limit).setIdempotent(false))
                     .all();
         } catch (NoNodeAvailableException e) {
-            // Its process is gone, or was: a session that is opened anew finds out,
-            // and does not wait as a broken one does.
+            // The node is down or was restarted. The session is closed, because a new one finds out immediately, while
+            // a broken one waits to reconnect.
             close();
             throw new UnreachableException("CQL of " + endpoint + " lost its connection", e);
         } catch (AllNodesFailedException e) {
@@ -81,7 +89,7 @@ public final class CqlNode {
         }
     }
 
-    /** What the node said, where the driver only says that it has no other node to ask. */
+    /** Returns the node's own error, which the driver wraps in a generic failure of all nodes. */
     private static Optional<String> objection(AllNodesFailedException e) {
         return e.getAllErrors().values().stream()
                 .flatMap(List::stream)

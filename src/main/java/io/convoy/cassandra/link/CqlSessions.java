@@ -35,10 +35,10 @@ import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Opens sessions that talk to one node and to no other. */
+/** Opens CQL sessions that are each pinned to a single node. */
 final class CqlSessions implements AutoCloseable {
 
-    /** How Convoy's own connections are told from the customers'. */
+    /** The application name that distinguishes Convoy's own connections from those of customers. */
     static final String APPLICATION_NAME = "convoy";
 
     private static final Logger LOG = Logger.getLogger(CqlSessions.class);
@@ -51,7 +51,7 @@ final class CqlSessions implements AutoCloseable {
         this.patience = patience;
     }
 
-    /** Tries the logins in their order and takes the first that the node accepts. */
+    /** Tries the logins in order and returns a session for the first one that the node accepts. */
     CqlNode open(NodeSockets sockets, List<Login> logins) {
         Endpoint endpoint = sockets.listener().endpoint();
         UnreachableException refused = new UnreachableException("There is no login for CQL of " + endpoint);
@@ -74,7 +74,7 @@ final class CqlSessions implements AutoCloseable {
         throw refused;
     }
 
-    /** Whether the node asks a new connection to log in. No credentials are sent. */
+    /** Returns whether the node requires a new connection to log in. No credentials are sent. */
     boolean requiresLogin(NodeSockets sockets) {
         try {
             var unused = session(sockets, Optional.empty()).closeAsync();
@@ -153,7 +153,7 @@ final class CqlSessions implements AutoCloseable {
                 .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, patience.answer())
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
-                // Convoy reads what it needs to know itself: the driver's copy lags behind.
+                // Convoy reads the schema and tokens itself, because the driver's cached metadata lags behind.
                 .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
                 .withBoolean(DefaultDriverOption.METADATA_TOKEN_MAP_ENABLED, false)
                 .withBoolean(DefaultDriverOption.CONNECTION_WARN_INIT_ERROR, false)

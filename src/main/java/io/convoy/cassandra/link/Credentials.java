@@ -6,15 +6,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Turns references to secrets into the secrets, as late as possible: nothing of them is kept. */
+/** Resolves secret references at the moment of use. It never caches a secret. */
 public final class Credentials {
 
     private final UnaryOperator<String> environment;
     private final Set<SecretReference> configured;
 
     /**
-     * @param environment the value of an environment variable by its name, or null
-     * @param configured references of the server's own configuration, which are no login of a cluster's
+     * Creates a resolver.
+     *
+     * @param environment returns the value of an environment variable, or null
+     * @param trustedReferences the references from the server's own configuration; they bypass the access rules in
+     *     {@link #findSecret}, but not when an inventory names them as a login
      */
     public Credentials(UnaryOperator<String> environment, Set<SecretReference> configured) {
         this.environment = environment;
@@ -25,7 +28,11 @@ public final class Credentials {
         this(environment, Set.of());
     }
 
-    /** A login that an inventory names; throws {@link UnreadableSecret} where there is none. */
+    /**
+     * Resolves a {@code user:password} reference from an inventory.
+     *
+     * @throws UnreadableSecretException if the secret is unavailable or has another format
+     */
     public Login login(SecretReference reference) {
         String secret = resolve(reference, false)
                 .orElseThrow(() -> new UnreadableSecret(
@@ -40,7 +47,7 @@ public final class Credentials {
         }
     }
 
-    /** A secret that need not be there. */
+    /** Returns the secret, or empty if it is unavailable or blank. */
     public Optional<String> find(SecretReference reference) {
         return resolve(reference, configured.contains(reference));
     }
@@ -55,7 +62,7 @@ public final class Credentials {
         }
     }
 
-    /** A reference led to nothing that can be used. */
+    /** Thrown when a secret reference does not resolve to a usable value. */
     public static final class UnreadableSecret extends RuntimeException {
         public UnreadableSecret(SecretReference reference, String why) {
             super("The secret " + reference + " cannot be used: " + why);

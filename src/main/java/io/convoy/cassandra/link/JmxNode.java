@@ -24,8 +24,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's JMX. Its connection is kept and opened anew when it broke. A node that stands still holds up a caller no longer
- * than the patience, and later callers not at all until its socket has timed out.
+ * The JMX connection to one node. The connection is reused, and reopened after it breaks. A hung node blocks a caller
+ * for at most the response timeout; later calls fail immediately until the hung call has ended.
  */
 public final class JmxNode implements AutoCloseable {
 
@@ -38,13 +38,13 @@ public final class JmxNode implements AutoCloseable {
     private volatile @Nullable Future<?> unanswered;
 
     /**
-     * Where a node's JMX listens.
+     * The JMX endpoint of a node and the login for it.
      *
-     * @param address by which the other nodes know it
+     * @param address the address by which the node's peers know it
      */
     record Target(String address, NodeSockets sockets, Optional<Login> login) {}
 
-    /** Something asked of the node's beans. */
+    /** A call to the node's MBean server. */
     @FunctionalInterface
     public interface Question<T> {
         T ask(MBeanServerConnection beans) throws IOException, JMException;
@@ -61,8 +61,10 @@ public final class JmxNode implements AutoCloseable {
     }
 
     /**
-     * Asks and waits for the answer. What Cassandra itself objects to is thrown as {@link NodeRefusedException}, everything
-     * else as {@link UnreachableException}.
+     * Runs a call and waits for its result.
+     *
+     * @throws NodeRefusedException if Cassandra rejects the call
+     * @throws UnreachableException for any other failure
      */
     public <T> T ask(Question<T> question) {
         Future<?> earlier = unanswered;
@@ -85,10 +87,10 @@ public final class JmxNode implements AutoCloseable {
     }
 
     /**
-     * Begins something that may take hours on a connection and a thread of its own. The node goes on with it when this process
-     * dies, and when the connection times out, so an answer that says so is no failure.
+     * Starts an operation that may take hours, on its own connection and thread. The node continues the operation if
+     * this process dies or the connection times out, so a lost connection is not a failure.
      *
-     * @return ends with what the node objected to, or with nothing: ended well, or no longer known
+     * @return a future with the node's error, or with empty if the operation succeeded or its result is unknown
      */
     Future<Optional<String>> begin(Question<?> question) {
         return threads.submit(() -> {
@@ -112,8 +114,8 @@ public final class JmxNode implements AutoCloseable {
     }
 
     /**
-     * As {@link #begin} for what leaves no trace but its answer, however long that takes. Ends with an exception where the node
-     * objected, and where its answer got lost.
+     * Starts an operation like {@link #startOperation}, but waits without a time limit for its result, because the node
+     * keeps no record of it. The future fails if the node rejects the call or the response is lost.
      */
     <T> Future<T> beginAndHear(Question<T> question) {
         return threads.submit(() -> ForeignJmx.read(() -> {
@@ -129,7 +131,7 @@ public final class JmxNode implements AutoCloseable {
             try {
                 return question.ask(open.getMBeanServerConnection());
             } catch (IOException e) {
-                // The node may have been restarted since: a new connection meets the new process, if there is one.
+                // The node may have been restarted, so the call is repeated on a new connection.
                 close();
             }
         }
@@ -171,7 +173,7 @@ public final class JmxNode implements AutoCloseable {
 
     @Override
     public void close() {
-        // Without waiting for somebody who connects to a node that stands still.
+        // This method is not synchronized, so that it never waits for a thread that is connecting to a hung node.
         JMXConnector open = connector.getAndSet(null);
         if (open != null) {
             threads.execute(() -> closeQuietly(open));

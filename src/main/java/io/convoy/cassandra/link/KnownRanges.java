@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Who holds the ranges of a cluster's keyspaces. A node is asked again only when the ring or the keyspace's replication is another
- * one than before; after a minute in any case, for a node may hear of a change later than its neighbour.
+ * Caches the token ranges and replicas of a cluster's keyspaces. An entry is reloaded when the ring or the keyspace's
+ * replication changes. It also expires after a minute, because the queried node may learn of a change later than its
+ * peers.
  */
 public final class KnownRanges {
 
@@ -20,9 +21,9 @@ public final class KnownRanges {
     private volatile Set<String> members = Set.of();
 
     /**
-     * What a node has told.
+     * The ranges of one keyspace as one node reported them.
      *
-     * @param bytes on its own disks
+     * @param bytes the size of the keyspace on that node's disks
      */
     public record Known(String ring, Replication replication, List<OwnedRange> ranges, long bytes, long nanos) {
 
@@ -31,7 +32,7 @@ public final class KnownRanges {
         }
     }
 
-    /** Replicas are named by their addresses: as soon as a node has another one, all ranges are asked for anew. */
+    /** Clears the cache if the members' addresses have changed, because replicas are identified by address. */
     void remember(Set<String> addresses) {
         if (!members.equals(addresses)) {
             members = Set.copyOf(addresses);
@@ -40,9 +41,9 @@ public final class KnownRanges {
     }
 
     /**
-     * What is known of a keyspace, by this node's word where it is new.
+     * Returns the cached ranges of a keyspace, or loads them from the given node.
      *
-     * @param ring the fingerprint of the present one
+     * @param ringFingerprint the fingerprint of the current ring
      */
     public Known of(String keyspace, Replication replication, String ring, StorageService node) {
         Known known = byKeyspace.get(keyspace);

@@ -11,13 +11,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * As whom Convoy logs in. Its own superuser comes first: the role {@code cassandra} reads its own rights at QUORUM, and is
- * locked out when a datacenter is gone. Where there is no such role yet, the inventory's credentials serve.
+ * Chooses the logins that Convoy tries on a cluster. Convoy's own superuser comes first, because the role {@code
+ * cassandra} is read at QUORUM and is locked out when a datacenter is gone. The inventory's credentials are used until
+ * that superuser exists.
  */
 public final class Logins {
 
-    // Clusters without authentication ask for none, and those with it refuse this
-    // one; the driver takes no empty password.
+    // A placeholder login, because the driver accepts no empty password. Clusters without authentication ignore it, and
+    // all others reject it.
     private static final Login ANONYMOUS = new Login("anonymous", "anonymous");
 
     private final Credentials credentials;
@@ -25,13 +26,15 @@ public final class Logins {
     private final Predicate<ClusterName> approved;
     private final Platforms platforms;
 
-    /** The superuser that Convoy makes for itself. */
+    /** The superuser role that Convoy creates for itself. */
     public record OwnRole(String name, SecretReference password) {}
 
     /**
-     * @param approved whether somebody has ever approved a plan of the cluster: an import alone, which may name any address, does
-     *     not get Convoy's superuser told
-     * @param platforms asked for the logins of clusters whose inventory names none
+     * Creates the login provider.
+     *
+     * @param wasEverApproved whether a plan of the cluster has ever been approved; the superuser's password is sent
+     *     only then, because an import alone can name any address
+     * @param platforms supplies the logins of clusters whose inventory has none
      */
     public Logins(Credentials credentials, OwnRole ownRole, Predicate<ClusterName> approved, Platforms platforms) {
         this.credentials = credentials;
@@ -55,12 +58,15 @@ public final class Logins {
         return logins.isEmpty() ? List.of(ANONYMOUS) : logins;
     }
 
-    /** For an address of which nobody knows whose it is: Convoy's superuser is that of all clusters, and not shown to it. */
+    /**
+     * Returns the logins for an untrusted address. Convoy's superuser is left out, because its password is valid for
+     * all clusters.
+     */
     List<Login> ofStranger(Cluster cluster) {
         return List.of(ofInventory(cluster).orElse(ANONYMOUS));
     }
 
-    /** The one that the customer gave, to Convoy or to the platform that runs the cluster. */
+    /** Returns the customer's login, from the inventory or else from the platform that runs the cluster. */
     public Optional<Login> ofInventory(Cluster cluster) {
         return cluster.access()
                 .flatMap(Access::credentials)
@@ -79,7 +85,7 @@ public final class Logins {
                 .map(credentials::login);
     }
 
-    /** Whether the server can read the password of Convoy's own superuser. */
+    /** Returns whether the server can read the password of Convoy's own superuser. */
     public boolean hasOwnPassword() {
         return own().isPresent();
     }

@@ -10,10 +10,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * What several nodes, asked at the same time, have said.
+ * The results of querying several nodes in parallel.
  *
- * @param given answers by the node's address
- * @param silent why the others gave none
+ * @param results the result of each node that responded, by address
+ * @param failures the error message of each other node, by address
  */
 public record NodeAnswers<T>(Map<String, T> given, Map<String, String> silent) {
 
@@ -22,7 +22,7 @@ public record NodeAnswers<T>(Map<String, T> given, Map<String, String> silent) {
         silent = Collections.unmodifiableMap(new LinkedHashMap<>(silent));
     }
 
-    /** Returns when every node has answered or used up its patience. */
+    /** Runs the query on all nodes in parallel, and returns when each has responded, failed or timed out. */
     public static <T> NodeAnswers<T> ask(Collection<String> addresses, Function<String, T> question, Executor threads) {
         Map<String, CompletableFuture<T>> asked = new LinkedHashMap<>();
         addresses.forEach(

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.link;
 
-/** A node was reached and objected to what it was asked. */
+/** Thrown when a node was reached but rejected the request. */
 public final class NodeRefusedException extends RuntimeException {
 
     private final String objection;
@@ -10,7 +10,7 @@ public final class NodeRefusedException extends RuntimeException {
         this.objection = objection;
     }
 
-    /** In Cassandra's own words. */
+    /** Returns Cassandra's own error message. */
     public String objection() {
         return objection;
     }

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A node whose last calls failed, one after the other.
+ * The exponential backoff for a node whose last calls have all failed.
  *
- * @param again before then nothing new is tried on it: gossip needs some 20 seconds to see that a source is down
+ * @param failures the number of consecutive failures
+ * @param retryAt the time before which nothing new is started on the node; gossip needs about 20 seconds to notice that
+ *     a source is down
+ * @param cause the cause of the last failure
  */
 public record NodeTrouble(int failures, Instant again, String cause) {
 

@@ -19,10 +19,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What one node knows of itself alone: virtual tables, and the ranges that it remembers to have streamed. */
+/** Reads the tables that are local to one node: its virtual tables, and the ranges that it has recorded as streamed. */
 public final class NodeViews {
 
-    /** What a coordinator counts separately for each table. */
+    /** The kinds of request that a coordinator counts separately for each table. */
     public enum RequestKind {
         READ,
         SCAN,
@@ -35,27 +35,27 @@ public final class NodeViews {
         this.node = node;
     }
 
-    /** Streams of the last days, running and ended ones; none where the version (before 4.1) cannot tell. */
+    /** Returns the running and finished streams of the last days. Versions before 4.1 do not report streams. */
     public List<StreamPlan> streams() {
         return node.rows("SELECT * FROM system_views.streaming").stream()
                 .map(StreamPlan::of)
                 .toList();
     }
 
-    /** Whether it builds secondary indexes of a keyspace, of whatever kind. */
+    /** Returns whether the node is building a secondary index of any kind in the keyspace. */
     public boolean buildsIndexes(String keyspace) {
         return node.rows("SELECT keyspace_name, kind FROM system_views.sstable_tasks").stream()
                 .filter(row -> keyspace.equals(row.getString("keyspace_name")))
                 .anyMatch(row -> "secondary index build".equalsIgnoreCase(row.getString("kind")));
     }
 
-    /** Whether it compares files with their checksums, for whomever. */
+    /** Returns whether the node is verifying the checksums of SSTables, regardless of which client started that. */
     public boolean checksFiles() {
         return node.rows("SELECT kind FROM system_views.sstable_tasks").stream()
                 .anyMatch(row -> "verify".equalsIgnoreCase(row.getString("kind")));
     }
 
-    /** The rows of {@code system_views.settings}. They may contain passwords: 4.1 redacts nothing. */
+    /** Returns the rows of {@code system_views.settings}. They may contain passwords, because 4.1 redacts nothing. */
     public Map<String, Optional<String>> settings() {
         return node.rows("SELECT name, value FROM system_views.settings").stream()
                 .collect(Collectors.toMap(
@@ -63,7 +63,10 @@ public final class NodeViews {
                         row -> Optional.ofNullable(row.getString("value"))));
     }
 
-    /** Client connections but Convoy's own. One that has not logged in, such as a TCP health check, can send no query and is left out. */
+    /**
+     * Returns the client connections except Convoy's own. A connection that has not logged in, such as a TCP health
+     * check, cannot send queries and is left out.
+     */
     public List<Client> clients() {
         return node.rows("SELECT * FROM system_views.clients").stream()
                 .filter(row -> "ready".equals(row.getString("connection_stage")))
@@ -72,7 +75,7 @@ public final class NodeViews {
                 .toList();
     }
 
-    /** What this node has on disk of each keyspace; the view rounds each table down to whole mebibytes. */
+    /** Returns the size of each keyspace on this node's disks. The view rounds each table down to whole mebibytes. */
     public Map<String, ByteSize> data() {
         return node.rows("SELECT keyspace_name, mebibytes FROM system_views.disk_usage").stream()
                 .collect(Collectors.toMap(
@@ -82,8 +85,8 @@ public final class NodeViews {
     }
 
     /**
-     * Nodes of other datacenters for which this one keeps writes that they missed. Hints for a node that was replaced have no address
-     * and reach nobody: they lie there until they expire, after days.
+     * Returns the nodes outside a datacenter for which this node holds hints. Hints for a replaced node are ignored:
+     * they have no address, are never delivered, and expire after days.
      */
     public Set<String> hintsOutside(String datacenter) {
         return node.rows("SELECT address, dc FROM system_views.pending_hints").stream()
@@ -92,7 +95,7 @@ public final class NodeViews {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Keyspaces under repair with this node as coordinator. */
+    /** Returns the keyspaces with a running repair that this node coordinates. */
     public List<String> repairing() {
         return node.rows("SELECT keyspace_name, completed FROM system_views.repairs").stream()
                 .filter(row -> !row.getBoolean("completed"))
@@ -101,7 +104,10 @@ public final class NodeViews {
                 .toList();
     }
 
-    /** How many requests this node has coordinated since it was started, by {@code keyspace.table}; those without any are left out. */
+    /**
+     * Returns the number of requests that this node has coordinated since it started, by {@code keyspace.table}. Tables
+     * without requests are left out.
+     */
     public Map<String, Long> coordinated(RequestKind kind) {
         String view = "coordinator_" + kind.name().toLowerCase(Locale.ROOT) + "_latency";
         return node.rows("SELECT keyspace_name, table_name, count FROM system_views." + view).stream()
@@ -112,13 +118,13 @@ public final class NodeViews {
                         Long::sum));
     }
 
-    /** Whether any connection is logged in as this role, Convoy's own included. */
+    /** Returns whether any connection, including Convoy's own, is logged in as this role. */
     boolean isConnected(String role) {
         return node.rows("SELECT username FROM system_views.clients").stream()
                 .anyMatch(row -> role.equals(row.getString("username")));
     }
 
-    /** Ranges that the node remembers to have received, by keyspace. */
+    /** Returns the ranges that the node has recorded as received, by keyspace. A rebuild skips these ranges. */
     public Map<String, Set<TokenRange>> rebuildMemory() {
         Map<String, Set<TokenRange>> memory = new HashMap<>();
         for (Row row : node.rows("SELECT * FROM system.available_ranges_v2")) {
@@ -135,12 +141,15 @@ public final class NodeViews {
         return rebuildMemory().getOrDefault(keyspace, new HashSet<>());
     }
 
-    /** Never by TRUNCATE, which would empty every other node's memory too. */
+    /**
+     * Deletes the node's record of a keyspace's received ranges. TRUNCATE must not be used, because it would also clear
+     * the record on all other nodes.
+     */
     public void forgetRebuild(String keyspace) {
         node.rows("DELETE FROM system.available_ranges_v2 WHERE keyspace_name = ?", keyspace);
     }
 
-    /** The node's own clock. */
+    /** Returns the current time on the node's own clock. */
     public Instant now() {
         return Objects.requireNonNull(node.rows("SELECT toTimestamp(now()) AS now FROM system.local")
                 .get(0)
@@ -151,11 +160,11 @@ public final class NodeViews {
         return Objects.requireNonNullElse(row.getSet(column, ByteBuffer.class), Set.of());
     }
 
-    /** One row of {@code system_views.clients}. */
+    /** A client connection, as one row of {@code system_views.clients} describes it. */
     public record Client(String address, int port, String username, String driver, long requests, String application) {
 
         static Client of(Row row) {
-            // 4.0 has no client_options.
+            // Cassandra 4.0 has no client_options column.
             Map<String, String> options = row.getColumnDefinitions().contains("client_options")
                     ? Objects.requireNonNullElse(row.getMap("client_options", String.class, String.class), Map.of())
                     : Map.of();

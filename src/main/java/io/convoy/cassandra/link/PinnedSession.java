@@ -3,7 +3,10 @@ package io.convoy.cassandra.link;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The one session of one node, opened by whoever needs it first; the others wait for that. */
+/**
+ * Holds the shared CQL session to one node. The first caller opens it, or reopens it after it was closed, while other
+ * callers wait.
+ */
 final class PinnedSession {
 
     private final Supplier<CqlNode> opener;

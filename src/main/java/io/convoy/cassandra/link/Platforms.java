@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
-/** The platforms that know nodes and logins of clusters whose inventory names none. */
+/** Queries platforms such as Kubernetes for the nodes and logins of clusters whose inventory lists none. */
 public record Platforms(List<NodeDirectory> directories) {
 
     public static final Platforms NONE = new Platforms(List.of());
@@ -32,7 +32,7 @@ public record Platforms(List<NodeDirectory> directories) {
                 .findFirst();
     }
 
-    /** To a node's own loopback, through whichever platform runs it. */
+    /** Returns a socket factory that reaches a node's loopback ports through the platform that runs the node. */
     ForeignSockets forwarding(Cluster cluster, String address) {
         return port -> {
             for (NodeDirectory directory : directories) {

@@ -16,7 +16,7 @@ import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
-/** Reads what one node counts of the requests that it coordinates. Scans of a table have no counter for each level. */
+/** Reads a node's counters of the requests that it coordinates. Table scans have no counter per consistency level. */
 public final class RequestMetrics {
 
     private static final String METRICS = "org.apache.cassandra.metrics:";
@@ -39,12 +39,18 @@ public final class RequestMetrics {
         return new RequestCounts(counts, before, authentication(views));
     }
 
-    /** The conditional writes that the node has coordinated. With Paxos v2 they appear in no counter of their table. */
+    /**
+     * Returns the number of conditional writes that the node has coordinated. With Paxos v2 they appear in no counter
+     * of their table.
+     */
     public static long readConditionalWrites(JmxNode jmx) {
         return jmx.ask(beans -> count(beans, "type=ClientRequest,scope=CASWrite,name=Latency"));
     }
 
-    /** The Paxos rounds in which the node was a replica, by keyspace; those without any are left out. */
+    /**
+     * Returns the number of Paxos rounds in which the node was a replica, by keyspace. Keyspaces without any are left
+     * out.
+     */
     public static Map<String, Long> readPrepares(JmxNode jmx) {
         return jmx.ask(beans -> {
             Map<String, Long> prepares = new TreeMap<>();
@@ -59,7 +65,7 @@ public final class RequestMetrics {
         });
     }
 
-    /** When the node's process started, and with it all of its counters. */
+    /** Returns the start time of the node's process in epoch milliseconds, which is when all its counters were zero. */
     public static long readStartMillis(JmxNode jmx) {
         return jmx.ask(beans ->
                 ((Number) beans.getAttribute(StorageService.bean("java.lang:type=Runtime"), "StartTime")).longValue());

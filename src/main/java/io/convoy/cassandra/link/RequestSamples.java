@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples how many requests each coordinator has answered at which consistency level, and compares the last two samples. The
- * second one follows ten seconds after the first, or after one that lacks nodes, each further one a minute after the last.
+ * Samples how many requests each coordinator has served at each consistency level, and compares the last two samples.
+ * Samples are ten seconds apart until two consecutive ones cover all nodes, and a minute apart after that.
  */
 final class RequestSamples {
 
@@ -34,7 +34,10 @@ final class RequestSamples {
         return compared();
     }
 
-    /** Whether every node is in both samples: nodes come, and a new one has no counters before its first request. */
+    /**
+     * Returns whether both samples contain every node. Nodes may join, and a new node has no counters before its first
+     * request.
+     */
     private boolean isComparable(Collection<String> nodes) {
         Sample from = earlier;
         Sample to = latest;

@@ -16,7 +16,10 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Five threads that all sessions share: the driver would start as many for each, and Convoy has one session per node. */
+/**
+ * The five Netty threads that all CQL sessions share. The driver would otherwise start as many for each session, and
+ * Convoy has one session per node.
+ */
 final class SharedNetty implements NettyOptions, AutoCloseable {
 
     private final EventLoopGroup connections =
@@ -48,17 +51,17 @@ final class SharedNetty implements NettyOptions, AutoCloseable {
 
     @Override
     public void afterBootstrapInitialized(Bootstrap bootstrap) {
-        // The driver's usual socket options will do.
+        // The driver's default socket options are sufficient.
     }
 
     @Override
     public void afterChannelInitialized(Channel channel) {
-        // Nothing to add.
+        // The channel needs no additional handlers.
     }
 
     @Override
     public Future<Void> onClose() {
-        // One session ends, the others go on.
+        // The shared threads keep running when one session closes.
         return GlobalEventExecutor.INSTANCE.newSucceededFuture(null);
     }
 

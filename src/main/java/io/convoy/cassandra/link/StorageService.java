@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/** The part of Cassandra's beans that Convoy uses, on one node. */
+/** A JMX client for the MBeans of one Cassandra node that Convoy uses, mainly the StorageService MBean. */
 public final class StorageService {
 
     private static final ObjectName STORAGE_SERVICE = bean("org.apache.cassandra.db:type=StorageService");
@@ -45,7 +45,10 @@ public final class StorageService {
         return node.address();
     }
 
-    /** STARTING, NORMAL, JOINING, LEAVING, DECOMMISSIONED, DECOMMISSION_FAILED, MOVING, DRAINING, DRAINED. */
+    /**
+     * Returns the node's mode: STARTING, NORMAL, JOINING, LEAVING, DECOMMISSIONED, DECOMMISSION_FAILED, MOVING,
+     * DRAINING or DRAINED.
+     */
     public String operationMode() {
         return text("OperationMode");
     }
@@ -54,7 +57,7 @@ public final class StorageService {
         return text("SchemaVersion");
     }
 
-    /** By which the ring knows this node, whatever its address. */
+    /** Returns the host id, which identifies the node in the ring independently of its address. */
     public String hostId() {
         return text("LocalHostId");
     }
@@ -67,7 +70,7 @@ public final class StorageService {
         return texts(attribute("LiveNodes"));
     }
 
-    /** Nodes that are on their way in, out or to other tokens, as this node sees it. */
+    /** Returns the nodes that are joining, leaving or moving, as this node sees them. */
     public Set<String> movements() {
         Set<String> movements = new TreeSet<>();
         for (String attribute : List.of("JoiningNodes", "LeavingNodes", "MovingNodes")) {
@@ -76,7 +79,7 @@ public final class StorageService {
         return movements;
     }
 
-    /** Address by token: every node that is a member of the ring, as this node sees it. */
+    /** Returns the owner's address for each token. The values are all members of the ring, as this node sees it. */
     public Map<String, String> tokenToEndpoint() {
         return textByText(attribute("TokenToEndpointMap"));
     }
@@ -85,7 +88,7 @@ public final class StorageService {
         return textByText(attribute("EndpointToHostId"));
     }
 
-    /** Size on disk by address, written as in {@code 114.43 KiB}. */
+    /** Returns each node's size on disk by address, formatted like {@code 114.43 KiB}. */
     public Map<String, String> loads() {
         return textByText(attribute("LoadMap"));
     }
@@ -95,21 +98,21 @@ public final class StorageService {
     }
 
     /**
-     * Has the node read its seeds from its file again, as {@code nodetool reloadseeds} does.
+     * Makes the node reload its seeds from its configuration file, as {@code nodetool reloadseeds} does.
      *
-     * @return their addresses without the node's own; empty if the node cannot read its file
+     * @return the addresses of the seeds without the node's own, or empty if the node cannot read its file
      */
     public Optional<List<String>> reloadSeeds() {
         return node.ask(beans ->
                         Optional.ofNullable(beans.invoke(GOSSIPER, "reloadSeeds", new Object[0], new String[0])))
-                // Each is printed as "name/10.0.0.1:7000" or "/[::1]:7000".
+                // Each seed is formatted as "name/10.0.0.1:7000" or "/[::1]:7000".
                 .map(seeds -> texts(seeds).stream()
                         .map(seed -> seed.replaceAll("^.*/|:\\d+$|[\\[\\]]", ""))
                         .sorted()
                         .toList());
     }
 
-    /** Every range of the keyspace with its replicas, in an order that depends on the ring alone. */
+    /** Returns every range of the keyspace with its replicas, in an order that depends only on the ring. */
     public List<OwnedRange> ranges(String keyspace) {
         Map<?, ?> replicas = (Map<?, ?>) invoke("getRangeToEndpointMap", keyspace);
         return replicas.entrySet().stream()
@@ -118,7 +121,7 @@ public final class StorageService {
                 .toList();
     }
 
-    /** Begins to stream these ranges from one node; see {@link JmxNode#begin}. */
+    /** Starts streaming the given ranges from one source node. See {@link JmxNode#startOperation} for the result. */
     public Future<Optional<String>> beginRebuild(
             String datacenter, String keyspace, List<TokenRange> ranges, String source) {
         String tokens =
@@ -128,10 +131,11 @@ public final class StorageService {
     }
 
     /**
-     * Compares all files of a keyspace with the checksums that were written beside them. Neither their repair status is touched nor
-     * the node's disk failure policy invoked.
+     * Starts verifying the checksums of all SSTables of a keyspace. This neither changes their repair status nor
+     * triggers the node's disk failure policy.
      *
-     * @return 0 where all was well, another number where compactions could not be interrupted; a damaged file ends it with an exception
+     * @return a future with 0 on success, or another number if compactions could not be interrupted; it fails if a file
+     *     is corrupt
      */
     public Future<Integer> beginFileCheck(String keyspace) {
         String no = boolean.class.getName();
@@ -153,7 +157,7 @@ public final class StorageService {
         return text("RemovalStatus");
     }
 
-    /** The number of the command that now runs, 0 where there is nothing to repair. */
+    /** Starts a repair and returns its command number, or 0 if there is nothing to repair. */
     public int repair(String keyspace, Map<String, String> options) {
         return node.ask(beans -> (Integer) beans.invoke(
                 STORAGE_SERVICE, "repairAsync", new Object[] {keyspace, new TreeMap<>(options)}, new String[] {
@@ -161,32 +165,41 @@ public final class StorageService {
                 }));
     }
 
-    /** IN_PROGRESS, COMPLETED or FAILED, then messages; empty when the node does not know this command (any more). */
+    /**
+     * Returns IN_PROGRESS, COMPLETED or FAILED, followed by messages. The list is empty if the node does not know the
+     * command or has forgotten it.
+     */
     public List<String> repairStatus(int command) {
         Object status = node.ask(beans -> beans.invoke(
                 STORAGE_SERVICE, "getParentRepairStatus", new Object[] {command}, new String[] {int.class.getName()}));
         return status == null ? List.of() : texts(status);
     }
 
-    /** Whether it still works at this command, of which it may have forgotten the status: it does so after a day. */
+    /**
+     * Returns whether the node is still running a repair command. This also works after the node has forgotten the
+     * command's status, which happens after a day.
+     */
     public boolean isRepairing(int command) {
         ObjectName workers = bean("org.apache.cassandra.internal:type=Repair#" + command);
         return node.ask(beans -> beans.isRegistered(workers));
     }
 
-    /** Since when its process runs, in milliseconds since 1970. */
+    /** Returns the start time of the node's process in epoch milliseconds. */
     public long startedAt() {
         return (Long) node.ask(beans -> beans.getAttribute(RUNTIME, "StartTime"));
     }
 
-    /** Reads and writes that this node has coordinated since it was started. */
+    /** Returns the number and total latency of the reads and writes that this node has coordinated since it started. */
     RequestTotals clientRequests() {
         return Stream.of("Read", "Write")
                 .map(scope -> new RequestTotals(count(scope, "Latency"), count(scope, "TotalLatency")))
                 .reduce(RequestTotals.NONE, RequestTotals::plus);
     }
 
-    /** Lightweight transactions on a keyspace in which this node has taken part as a replica since it was started. */
+    /**
+     * Returns the number of lightweight transactions on a keyspace in which this node has taken part as a replica since
+     * it started.
+     */
     public long transactions(String keyspace) {
         ObjectName metric =
                 bean("org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=CasPrepareLatency");
@@ -198,7 +211,7 @@ public final class StorageService {
         return ((Number) node.ask(beans -> beans.getAttribute(metric, "Count"))).longValue();
     }
 
-    /** Bytes on this node's disks. */
+    /** Returns the size of the keyspace on this node's disks, in bytes. */
     long liveDiskSpace(String keyspace) {
         ObjectName metric =
                 bean("org.apache.cassandra.metrics:type=Keyspace,keyspace=" + keyspace + ",name=LiveDiskSpaceUsed");
@@ -222,7 +235,8 @@ public final class StorageService {
     }
 
     private static List<String> texts(Object collection) {
-        // Not valueOf: a node may answer with lists of lists that are longer than any memory.
+        // The elements are cast rather than converted with String.valueOf, because a malicious node could send nested
+        // lists whose text exhausts the heap.
         return ((Collection<?>) collection).stream().map(String.class::cast).toList();
     }
 

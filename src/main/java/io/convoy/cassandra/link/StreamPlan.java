@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One row of {@code system_views.streaming} of one node.
+ * One row of a node's {@code system_views.streaming} table.
  *
- * @param follower whether the other side began it
- * @param operation for example {@code Rebuild}
- * @param peers addresses of the other side, without ports
- * @param began by the node's own clock
+ * @param isFollower whether the peer initiated the stream
+ * @param operation the operation, for example {@code Rebuild}
+ * @param peers the addresses of the peers, without ports
+ * @param startedAt the start time on the node's own clock
  */
 public record StreamPlan(
         UUID id,
@@ -27,7 +27,7 @@ public record StreamPlan(
         Bytes bytes,
         Optional<String> failureCause) {
 
-    /** How far it is. */
+    /** The state of a stream plan. */
     public enum Status {
         INIT,
         START,
@@ -35,7 +35,7 @@ public record StreamPlan(
         FAILURE
     }
 
-    /** What has gone over the wire and what shall. */
+    /** The bytes transferred so far and the total bytes to transfer, in each direction. */
     public record Bytes(long received, long toReceive, long sent, long toSend) {
 
         public long total() {
@@ -78,7 +78,7 @@ public record StreamPlan(
         return !follower && operation.equalsIgnoreCase("Rebuild");
     }
 
-    // "/127.0.0.1:7000" or "/[::1]:7000"
+    // A peer is formatted as "/127.0.0.1:7000" or "/[::1]:7000".
     private static String withoutPort(String peer) {
         String address = peer.substring(peer.indexOf('/') + 1);
         int colon = address.lastIndexOf(':');

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.link;
 
-/** No node of a cluster answers, or none lets Convoy in. */
+/** Thrown when no node of a cluster responds or accepts Convoy's login. */
 public final class UnreachableClusterException extends RuntimeException {
 
     public UnreachableClusterException(String message) {

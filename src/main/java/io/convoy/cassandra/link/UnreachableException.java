@@ -1,6 +1,6 @@
 package io.convoy.cassandra.link;
 
-/** A node, or every node of a cluster, did not answer in time. */
+/** Thrown when a node, or every node of a cluster, cannot be reached or does not respond in time. */
 public final class UnreachableException extends RuntimeException {
 
     private static final int MOST = 1_000;
@@ -13,12 +13,15 @@ public final class UnreachableException extends RuntimeException {
         super(message + ": " + reason(cause), cause);
     }
 
-    /** Of what a node says, which is written down at every look, and may have no end. */
+    /** Truncates a message from a node. Such messages are stored at every poll and can be arbitrarily long. */
     public static String firstWords(String said) {
         return said.length() <= MOST ? said : said.substring(0, MOST) + "…";
     }
 
-    /** The innermost message: the outer ones of RMI and of the driver only repeat the address. */
+    /**
+     * Returns the first line of the root cause's message. The wrapping exceptions of RMI and the driver only repeat the
+     * address.
+     */
     public static String reason(Throwable thrown) {
         Throwable innermost = thrown;
         while (innermost.getCause() != null && innermost.getCause() != innermost) {

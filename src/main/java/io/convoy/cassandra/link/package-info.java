@@ -1,5 +1,6 @@
 /**
- * Reaches the nodes of Cassandra clusters by CQL and JMX. Its doors are {@link CassandraConnections} and {@link ClusterConnections}.
+ * Connects to the nodes of Cassandra clusters by CQL and JMX. Start with {@link CassandraConnections} and {@link
+ * ClusterConnections}.
  */
 @NullMarked
 package io.convoy.cassandra.link;

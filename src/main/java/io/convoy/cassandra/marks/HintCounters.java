@@ -9,15 +9,17 @@ import java.util.Map;
 import javax.management.ObjectName;
 
 /**
- * How many hints each node of a datacenter has written since it started. A node lists a new hint only after flushing it, so an empty
- * list is proof only when these counters have stood still for a while.
+ * The number of hints that each node of a datacenter has written since it started. A node lists a new hint only after
+ * flushing it, so an empty list of pending hints is proof only if these counters have been unchanged for a while.
  *
- * @param written by the node's address
+ * @param written the counters by node address
  * @param since when these values were first read
  */
 public record HintCounters(Map<String, Long> written, Instant since) {
 
-    /** A hint reaches the disk, and the list, within ten seconds. */
+    /**
+     * The time after which a written hint is certainly listed as pending. Cassandra flushes hints within ten seconds.
+     */
     public static final Duration UNTIL_LISTED = Duration.ofSeconds(15);
 
     private static final ObjectName TOTAL_HINTS =
@@ -31,7 +33,10 @@ public record HintCounters(Map<String, Long> written, Instant since) {
         return ((Number) node.ask(beans -> beans.getAttribute(TOTAL_HINTS, "Count"))).longValue();
     }
 
-    /** Keeps the values in the run's notes, so that a later step need not wait again. */
+    /**
+     * Returns the counters with the time since which they have been unchanged. They are stored in the run notes, so
+     * that a later step need not wait again.
+     */
     public static HintCounters track(StepContext context, String datacenter, Map<String, Long> written) {
         String key = "hint-counters/" + datacenter;
         HintCounters counters = context.notes()
@@ -42,7 +47,7 @@ public record HintCounters(Map<String, Long> written, Instant since) {
         return counters;
     }
 
-    /** Tells whether every hint that was written has had the time to be listed. */
+    /** Returns whether every written hint has had enough time to be listed as pending. */
     public boolean areAllListed(Instant now) {
         return written.values().stream().allMatch(count -> count == 0) || !now.isBefore(since.plus(UNTIL_LISTED));
     }

@@ -9,14 +9,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What all nodes of a cluster reported at one moment. A replica that misses a write gets it later from the coordinator, unless the
- * coordinator keeps no hints, has given up on the replica (which it counts), or was restarted.
+ * The counters of all nodes at one moment that reveal whether writes can have been lost. Evidence texts call it a mark.
+ * A replica that misses a write later receives it as a hint, unless the coordinator keeps no hints, has stopped storing
+ * hints for that replica (which it counts), or was restarted.
  *
- * @param started since when each node's process runs, by its host id; without those that did not answer
- * @param abandoned how many writes for a node, by its address, were not kept for it
- * @param keepsHints whether every node keeps what others miss
- * @param writes how many writes the nodes have coordinated, by {@link #writesKey}; empty in marks of older releases
- * @param undelivered hints written minus hints delivered, by the datacenter that wrote them; empty in marks of older releases
+ * @param startTimes the start time of each node's process, by host id; nodes that did not respond are left out
+ * @param lostHints the number of hints that were not stored for a node, by its address
+ * @param keepsHints whether every node stores hints
+ * @param writes the number of coordinated writes, by {@link #writesKey}; empty in snapshots of older releases
+ * @param undelivered hints written minus hints delivered, by the datacenter that wrote them; empty in snapshots of
+ *     older releases
  */
 public record Mark(
         Instant at,
@@ -41,7 +43,10 @@ public record Mark(
         return datacenter + "/" + keyspace;
     }
 
-    /** Nodes that may lack a write since an earlier moment; empty where it may be any of them. */
+    /**
+     * Returns the nodes that may have missed a write since an earlier snapshot, or an empty Optional if any node may
+     * have.
+     */
     public Optional<Set<String>> lackingSince(Mark before) {
         if (!keepsHints || !before.keepsHints || !started.equals(before.started)) {
             return Optional.empty();
@@ -55,12 +60,15 @@ public record Mark(
         return Optional.of(lacking);
     }
 
-    /** Tells whether every write that a replica has missed since the earlier mark was stored as a hint. */
+    /** Returns whether every write that a replica has missed since the earlier snapshot was stored as a hint. */
     public boolean hasKeptAllHintsSince(Mark before) {
         return lackingSince(before).filter(Set::isEmpty).isPresent();
     }
 
-    /** Tells whether the datacenter's nodes have run without a restart and have coordinated no write to the keyspace. */
+    /**
+     * Returns whether, since the earlier snapshot, no node has restarted and the datacenter has coordinated no write to
+     * the keyspace.
+     */
     public boolean hasNoWritesSince(Mark before, String datacenter, String keyspace) {
         return started.equals(before.started)
                 && writes.isPresent()
@@ -72,8 +80,9 @@ public record Mark(
     }
 
     /**
-     * Tells whether the datacenter has more undelivered hints than before. When it lists none, they have expired, were truncated, or lie
-     * in the open file of a node whose delivery is paused, which Cassandra does not list.
+     * Returns whether the datacenter has more undelivered hints than in the earlier snapshot. If it lists no pending
+     * hints, they have expired, were truncated, or are in the open file of a node whose delivery is paused, which
+     * Cassandra does not list.
      */
     public boolean hasMoreUndeliveredHints(Mark before, String datacenter) {
         return countUndelivered(datacenter) > before.countUndelivered(datacenter);
@@ -83,7 +92,10 @@ public record Mark(
         return undelivered.map(counts -> counts.getOrDefault(datacenter, 0L)).orElse(0L);
     }
 
-    /** A comparison that relied on an earlier mark has not looked for the writes of hints that went missing since. */
+    /**
+     * Returns a copy whose counts of undelivered hints do not exceed those of the earlier snapshot. A comparison that
+     * relied on that snapshot has not checked the writes of hints that went missing since.
+     */
     public Mark keepingUndeliveredOf(Mark before) {
         Map<String, Long> lowest = new HashMap<>(undelivered.orElse(Map.of()));
         lowest.replaceAll((datacenter, count) -> Math.min(count, before.countUndelivered(datacenter)));
@@ -91,8 +103,8 @@ public record Mark(
     }
 
     /**
-     * Leaves out nodes whose loss an operator has accepted. Their share of a sum is unknown and could hide as many later events on other
-     * nodes, so the sums of a mark that included them start from zero.
+     * Returns a copy without the nodes whose loss an operator has accepted. Their share of a sum is unknown and could
+     * hide as many later events on other nodes, so the sums are reset to zero if the snapshot included these nodes.
      */
     public Mark without(Collection<String> hostIds, Collection<String> addresses) {
         Map<String, Long> running = new HashMap<>(started);

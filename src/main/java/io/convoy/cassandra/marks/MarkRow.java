@@ -7,13 +7,16 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A row of {@code cassandra_mark}. */
+/**
+ * A row of {@code cassandra_mark}, which stores the {@link HintLossSnapshot} from the start of a keyspace's last
+ * successful comparison.
+ */
 @Entity
 @Table(name = "cassandra_mark")
 @IdClass(MarkRow.Key.class)
 class MarkRow {
 
-    /** What was compared. */
+    /** The primary key, which identifies the compared keyspace and datacenter. */
     record Key(String cluster, String datacenter, String keyspace) implements Serializable {}
 
     @Id
@@ -25,7 +28,7 @@ class MarkRow {
     @Id
     String keyspace;
 
-    /** As JSON. */
+    /** The {@link HintLossSnapshot} as JSON. */
     @Column
     String mark;
 

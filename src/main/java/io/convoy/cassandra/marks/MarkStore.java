@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keeps marks in PostgreSQL, the latest of each keyspace in each datacenter. */
+/** Stores the latest comparison baseline of each keyspace and datacenter in PostgreSQL. */
 @ApplicationScoped
 class MarkStore implements PanacheRepositoryBase<MarkRow, MarkRow.Key>, Marks {
 
@@ -47,7 +47,7 @@ class MarkStore implements PanacheRepositoryBase<MarkRow, MarkRow.Key>, Marks {
         try {
             return JSON.readValue(text, Mark.class);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A mark in the database cannot be read", e);
+            throw new IllegalStateException("A hint loss snapshot in the database cannot be read", e);
         }
     }
 
@@ -55,7 +55,7 @@ class MarkStore implements PanacheRepositoryBase<MarkRow, MarkRow.Key>, Marks {
         try {
             return JSON.writeValueAsString(mark);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A mark is made of plain values only", e);
+            throw new IllegalStateException("A hint loss snapshot could not be serialized", e);
         }
     }
 }

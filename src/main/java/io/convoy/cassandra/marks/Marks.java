@@ -4,10 +4,13 @@ import io.convoy.base.ClusterName;
 import java.util.Optional;
 import java.util.Set;
 
-/** The marks with which comparisons began that have ended well. */
+/**
+ * Stores the baseline of each successful comparison: the {@link HintLossSnapshot} that was taken when the comparison
+ * began.
+ */
 public interface Marks {
 
-    /** The oldest of these keyspaces' marks; empty where one of them has none. */
+    /** Returns the oldest baseline of these keyspaces, or empty if one of them has none. */
     Optional<Mark> of(ClusterName cluster, String datacenter, Set<String> keyspaces);
 
     void keep(ClusterName cluster, String datacenter, Set<String> keyspaces, Mark mark);

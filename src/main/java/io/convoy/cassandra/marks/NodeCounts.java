@@ -21,11 +21,11 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /**
- * What one node counts that matters to a {@link Mark}.
+ * One node's contribution to a {@link HintLossSnapshot}.
  *
- * @param abandoned writes that it has not kept for another node, by that one's address
- * @param writes that it has coordinated, by {@link Mark#writesKey}
- * @param undelivered hints that it has written minus those that it has delivered
+ * @param lostHints the number of hints that the node did not store, by the address of their target
+ * @param writes the number of writes that the node has coordinated, by {@link HintLossSnapshot#writesKey}
+ * @param undelivered the hints that the node has written minus those that it has delivered
  */
 public record NodeCounts(
         String hostId,
@@ -41,7 +41,7 @@ public record NodeCounts(
             StorageService.bean("org.apache.cassandra.metrics:type=HintsService,name=HintsSucceeded");
     private static final String NOT_KEPT = "Hints_not_stored-";
 
-    /** Asks all nodes at the same time. */
+    /** Reads all nodes in parallel and combines their counters into a snapshot. */
     public static Mark mark(ClusterConnections link, Collection<String> nodes, Instant now, Executor threads) {
         NodeAnswers<NodeCounts> answers =
                 NodeAnswers.ask(nodes, address -> of(link.jmxNode(address), link.cql(address)), threads);
@@ -78,7 +78,7 @@ public record NodeCounts(
                 HintCounters.read(node) - countDelivered(node));
     }
 
-    /** With any of these settings a node drops hints without counting them. */
+    /** Returns false if the node has a setting with which it drops hints without counting them. */
     static boolean countsEveryLostHint(Map<String, Optional<String>> settings) {
         return Stream.of(
                         "hinted_handoff_disabled_datacenters",
@@ -88,7 +88,10 @@ public record NodeCounts(
                 .allMatch(value -> value.matches("|null|\\[]|false|0[A-Za-z]*"));
     }
 
-    /** The meter exists only once the node has loaded its class, which may be at the first delivery. */
+    /**
+     * Returns the number of delivered hints. The metric exists only after the node has loaded its class, which may be
+     * at the first delivery.
+     */
     private static long countDelivered(JmxNode node) {
         return node.ask(beans ->
                 beans.isRegistered(DELIVERED) ? ((Number) beans.getAttribute(DELIVERED, "Count")).longValue() : 0L);
@@ -116,7 +119,10 @@ public record NodeCounts(
         return counts;
     }
 
-    /** As in {@code Hints_not_stored-/127.0.0.1.7000}: every colon has become a dot. */
+    /**
+     * Extracts the address from a metric name such as {@code Hints_not_stored-/127.0.0.1.7000}, in which every colon
+     * was replaced by a dot.
+     */
     static String address(String metric) {
         String written = metric.substring(NOT_KEPT.length()).replaceAll("^.*/", "");
         if (written.startsWith("[")) {

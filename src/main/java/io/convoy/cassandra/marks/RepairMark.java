@@ -3,7 +3,12 @@ package io.convoy.cassandra.marks;
 import io.convoy.execution.notes.RunNotes;
 import java.util.Optional;
 
-/** Remembers the {@link Mark} with which the last repair of a keyspace on SimpleStrategy began. */
+/**
+ * The run note that holds the {@link HintLossSnapshot} from the start of the last repair of a SimpleStrategy keyspace.
+ *
+ * @param begun the snapshot that was taken when the repair began
+ * @param isComplete whether the repair has succeeded
+ */
 public record RepairMark(Mark begun, boolean isComplete) {
 
     public static void begin(RunNotes notes, String keyspace, Mark mark) {
@@ -15,7 +20,7 @@ public record RepairMark(Mark begun, boolean isComplete) {
                 .ifPresent(repair -> notes.keep(key(keyspace), new RepairMark(repair.begun, true)));
     }
 
-    /** Returns the mark if that repair has succeeded. */
+    /** Returns the snapshot from the start of the keyspace's last repair, if that repair has succeeded. */
     public static Optional<Mark> findComplete(RunNotes notes, String keyspace) {
         return notes.find(key(keyspace), RepairMark.class)
                 .filter(RepairMark::isComplete)

@@ -1,6 +1,6 @@
 /**
- * Tells which nodes may lack writes since a moment, by what all nodes count, so that data is not compared twice for nothing. Its door is
- * {@link Marks}.
+ * Determines from the nodes' hint counters which nodes may have missed writes since a given moment, so that data is not
+ * compared again needlessly. Start with {@link HintLossSnapshot} and {@link ComparisonBaselines}.
  */
 @NullMarked
 package io.convoy.cassandra.marks;

@@ -3,7 +3,7 @@ package io.convoy.cassandra.model;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/** Orders addresses as people count: 10.0.0.9 comes before 10.0.0.10. */
+/** Comparators that order addresses numerically, so that 10.0.0.9 comes before 10.0.0.10. */
 public final class AddressOrder {
 
     public static final Comparator<String> BY_NUMBER =

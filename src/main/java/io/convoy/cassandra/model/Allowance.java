@@ -1,11 +1,12 @@
 package io.convoy.cassandra.model;
 
 /**
- * How much Convoy may do on a cluster at the same time without taking it from the clients: one thing more after each look at
- * which they were served as usual, half of it as soon as they wait. Never nothing, so that the work ends one day. Pure.
+ * Limits how many tasks Convoy runs concurrently on a cluster, so that clients are not slowed down. The limit rises by
+ * one after each sample with normal client latency and is halved when the latency is high. It is always at least one,
+ * so that the work finishes.
  *
- * @param lanes how many things at a time
- * @param clientsWait whether clients waited longer than usual at the last look
+ * @param concurrency the number of concurrent tasks
+ * @param isLatencyHigh whether client latency was unusually high in the last sample
  */
 public record Allowance(int lanes, boolean clientsWait) {
 
@@ -13,29 +14,35 @@ public record Allowance(int lanes, boolean clientsWait) {
 
     private static final int MOST = 8;
 
-    /** So many times the usual is more than a cluster's daily ups and downs. */
+    /**
+     * The multiple of the baseline latency above which latency counts as high. It exceeds a cluster's normal daily
+     * variation.
+     */
     private static final double RISE = 3;
 
-    /** Shorter waits hurt nobody. */
+    /** The mean latency up to which clients are never considered slowed down. */
     private static final double NOTICEABLE_MILLIS = 25;
 
-    /** Fewer requests say nothing. */
+    /** The number of requests below which a sample is too small to judge. */
     private static final int FEWEST = 10;
 
-    /** How many of so many things that could be done at the same time: where they are more than lanes, their share. */
+    /**
+     * Returns how many of the given tasks may run concurrently: the limit, or the limit's proportional share of the
+     * tasks if that is larger.
+     */
     public int of(int all) {
         return Math.max(Math.min(all, lanes), (all * lanes + MOST - 1) / MOST);
     }
 
     /**
-     * One thing more or half of it, by how long clients waited.
+     * Returns the limit raised by one or halved, depending on the recent client latency.
      *
-     * @param usual the clients' requests since the nodes were started
-     * @param lately those since the last look
+     * @param baseline the clients' requests since the nodes started
+     * @param recent the clients' requests since the last sample
      */
     public Allowance after(RequestTotals usual, RequestTotals lately) {
         if (lately.requests() == 0) {
-            // Clients that have gone wait no more.
+            // Without client requests, the limit recovers up to its initial value.
             return new Allowance(lanes < FIRST.lanes ? lanes + 1 : lanes, false);
         }
         if (lately.requests() < FEWEST) {

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The part of a version of Cassandra that decides what it can do; {@code 5.0-beta1} is 5.0. */
+/** The major and minor version of Cassandra, which determine its features. For example, {@code 5.0-beta1} is 5.0. */
 public record CassandraVersion(int major, int minor) {
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,4})(?:\\.(\\d{1,4}))?.*");
 
-    /** What is no version reads as 0.0, so that nothing is taken for granted of it. */
+    /** Parses a version. Unrecognized text gives 0.0, so that no feature is assumed. */
     public static CassandraVersion parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
@@ -19,14 +19,14 @@ public record CassandraVersion(int major, int minor) {
         return new CassandraVersion(Integer.parseInt(matcher.group(1)), minor == null ? 0 : Integer.parseInt(minor));
     }
 
-    /** Why nothing is done with so old a version. */
+    /** Returns the explanation of why a version before 4.1 is not supported. */
     static String tooOld(String version) {
         return "Cassandra " + version
                 + " does not report its streams (system_views.streaming came with 4.1), so Convoy could"
                 + " not tell when a node has all its data";
     }
 
-    /** Why Convoy does not move a cluster of this version, if it does not; as a whole sentence. */
+    /** Returns a sentence that explains why Convoy cannot migrate this version, or empty if it can. */
     public static Optional<String> objection(String version) {
         CassandraVersion parsed = parse(version);
         if (parsed.isBefore(4, 1)) {

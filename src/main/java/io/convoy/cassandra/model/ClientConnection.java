@@ -1,12 +1,13 @@
 package io.convoy.cassandra.model;
 
 /**
- * One client connection of one node ({@code system_views.clients}).
+ * One client connection to one node, from {@code system_views.clients}.
  *
- * @param node the node that it is connected to
- * @param application the name that the client has given itself; empty if it has given none
- * @param requests requests it has made on this connection
- * @param superuser whether its role is a superuser, whom guardrails do not bind
+ * @param node the address of the node
+ * @param client the address of the client
+ * @param application the client's application name; empty if it has sent none
+ * @param requests the number of requests on this connection
+ * @param isSuperuser whether the client's role is a superuser, to which guardrails do not apply
  */
 public record ClientConnection(
         String node,

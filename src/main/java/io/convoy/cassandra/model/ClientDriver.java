@@ -2,19 +2,19 @@ package io.convoy.cassandra.model;
 
 import java.util.Locale;
 
-/** A family of drivers, by what it does with the nodes of other datacenters. */
+/** The families of client drivers, distinguished by how they treat the nodes of other datacenters. */
 public enum ClientDriver {
     GOCQL,
-    /** The Rust driver of ScyllaDB, which also serves Cassandra. */
+    /** The Rust driver of ScyllaDB, which also works with Cassandra. */
     RUST,
-    /** It sends no name; older versions of gocql are among these. */
+    /** A driver that sends no name, such as older versions of gocql. */
     UNNAMED,
     OTHER;
 
-    /** Stands for the name of a driver that sends none. */
+    /** The placeholder name for a driver that sends none. */
     public static final String NO_NAME = "an unknown driver";
 
-    /** The text is {@code driver_name} of {@code system_views.clients}, optionally followed by the version. */
+    /** Classifies a {@code driver_name} from {@code system_views.clients}, which may be followed by a version. */
     public static ClientDriver of(String driver) {
         String name = driver.toLowerCase(Locale.ROOT);
         if (name.contains("gocql")) {
@@ -26,7 +26,7 @@ public enum ClientDriver {
         return name.isBlank() || name.startsWith(NO_NAME) ? UNNAMED : OTHER;
     }
 
-    /** Whether its default may be to connect to the nodes of all datacenters, and to send requests to all of them. */
+    /** Returns whether the driver may by default connect and send requests to the nodes of all datacenters. */
     public boolean mayUseAllDatacenters() {
         return this != OTHER;
     }

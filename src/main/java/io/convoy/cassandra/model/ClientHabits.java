@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * At which consistency levels a cluster's clients work, and where they use lightweight transactions, by the counters of its nodes.
+ * The consistency levels and lightweight transactions that a cluster's clients use, derived from the nodes' counters.
  *
- * @param over how long lay between the two samples that were compared; zero where there is only one as yet
- * @param lately what came in between, by the address of each node that both have
- * @param everything since each node was started
- * @param tools whose keyspaces are left out
+ * @param interval the time between the two compared samples; zero if there is only one sample so far
+ * @param recentCounts the requests between the samples, by the address of each node that is in both
+ * @param totalCounts the requests since each node started
+ * @param tools the tools whose keyspaces are ignored
  */
 public record ClientHabits(
         Duration over, Map<String, RequestCounts> lately, Map<String, RequestCounts> everything, KnownTools tools) {
 
     public static final ClientHabits UNKNOWN = new ClientHabits(Duration.ZERO, Map.of(), Map.of());
 
-    /** Stands for the keyspace of transactions that no replica remembers. No keyspace can have this name. */
+    /** The placeholder keyspace for transactions that no replica has counted. It is not a valid keyspace name. */
     public static final String UNKNOWN_KEYSPACE = "unknown-keyspace";
 
     public ClientHabits {
@@ -31,7 +31,10 @@ public record ClientHabits(
         this(over, lately, everything, KnownTools.NONE);
     }
 
-    /** What two samples say, taken so long after each other; a node that one of them lacks says nothing of the time between. */
+    /**
+     * Computes the usage from two samples that are {@code interval} apart. A node that is missing from either sample
+     * has no recent counts.
+     */
     public static ClientHabits between(
             Map<String, RequestCounts> earlier, Map<String, RequestCounts> now, Duration over) {
         Map<String, RequestCounts> lately = new TreeMap<>();
@@ -48,7 +51,7 @@ public record ClientHabits(
         return !over.isZero();
     }
 
-    /** Requests a minute at this level, by node; those without any are left out. */
+    /** Returns the requests per minute at this level, by node. Nodes without such requests are left out. */
     public Map<String, Long> perMinute(CrossingLevel level) {
         long ofTools = mostTransactionsOfTools(level, lately);
         Map<String, Long> nodes = new TreeMap<>(AddressOrder.BY_NUMBER);
@@ -61,13 +64,19 @@ public record ClientHabits(
         return nodes;
     }
 
-    /** Whether an application has used this level since a node was started, for example a job that is not running now. */
+    /**
+     * Returns whether an application has used this level since a node started, for example a job that is not running
+     * now.
+     */
     public boolean wasUsed(CrossingLevel level) {
         long ofTools = mostTransactionsOfTools(level, everything);
         return everything.values().stream().anyMatch(counts -> counts.atSinceStart(level, tools) > ofTools);
     }
 
-    /** A coordinator does not count transactions by keyspace, but each one is prepared by at least one replica. */
+    /**
+     * Returns an upper bound for the tools' transactions. Coordinators do not count transactions by keyspace, but at
+     * least one replica counts a prepare for each.
+     */
     private long mostTransactionsOfTools(CrossingLevel level, Map<String, RequestCounts> nodes) {
         if (level != CrossingLevel.SERIAL) {
             return 0;
@@ -81,7 +90,7 @@ public record ClientHabits(
                 .sum();
     }
 
-    /** The keyspaces of applications that have had a lightweight transaction since a node was started, sorted. */
+    /** Returns the sorted application keyspaces that have had a lightweight transaction since a node started. */
     public List<String> transactionKeyspaces() {
         Map<String, Long> prepares = sumPrepares(everything);
         if (prepares.isEmpty() && everything.values().stream().anyMatch(counts -> counts.transactions() > 0)) {
@@ -90,7 +99,10 @@ public record ClientHabits(
         return prepares.keySet().stream().filter(tools::isUserKeyspace).toList();
     }
 
-    /** How many Paxos rounds the replicas of each keyspace have counted since they were started, tools included. */
+    /**
+     * Returns the Paxos rounds that the replicas of each keyspace have counted since they started, including the
+     * keyspaces of tools.
+     */
     public Map<String, Long> prepares() {
         return sumPrepares(everything);
     }

@@ -11,7 +11,10 @@ public final class ClientName {
 
     private ClientName() {}
 
-    /** The application is empty where the driver sends none. */
+    /**
+     * Returns the client's name. The application is empty if the driver sends none, in which case the driver's name is
+     * used.
+     */
     public static String of(String role, String driver, String application) {
         return printable(role) + "/" + printable(application.isBlank() ? shortName(driver) : application);
     }
@@ -27,7 +30,10 @@ public final class ClientName {
                 .orElseGet(() -> name.replaceFirst(" v?[0-9].*", ""));
     }
 
-    /** Clients choose these texts, and operators paste them into commands. */
+    /**
+     * Replaces unsafe characters and limits the length, because clients choose these texts and operators paste them
+     * into commands.
+     */
     private static String printable(String text) {
         String safe = text.strip().replaceAll("[^\\w.@+-]+", "-");
         return safe.substring(0, Math.min(safe.length(), LONGEST_PART));

@@ -3,7 +3,7 @@ package io.convoy.cassandra.model;
 import io.convoy.plan.model.Replication;
 import java.util.stream.Collectors;
 
-/** Names and texts as CQL wants them. */
+/** Formats identifiers, string literals and replication maps for CQL statements. */
 public final class Cql {
 
     private Cql() {}

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.model;
 
-/** A consistency level that counts the replicas of all datacenters, not only of the client's own. */
+/** The consistency levels that count replicas in all datacenters, not only in the client's local one. */
 public enum CrossingLevel {
     QUORUM,
     SERIAL,

@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** A keyspace of whatever strategy, but for those that Cassandra keeps for each node alone. */
+/** A replicated keyspace with its tables. Keyspaces that are local to each node are not represented. */
 public record Keyspace(String name, Replication replication, List<Table> tables) {
 
-    /** Holds the roles: without it nobody can log in. */
+    /** The keyspace that stores the roles. Every login depends on it. */
     public static final String SYSTEM_AUTH = "system_auth";
 
     /**
-     * One table.
+     * One table of a keyspace.
      *
-     * @param gcGraceSeconds how long its tombstones are kept
-     * @param captured whether changes are written for others to read (CDC)
-     * @param view whether Cassandra itself fills it from another one (a materialized view)
+     * @param gcGraceSeconds how long the table's tombstones are kept
+     * @param hasCdc whether change data capture is enabled
+     * @param isView whether the table is a materialized view
      */
     public record Table(String name, long gcGraceSeconds, boolean captured, boolean view) {}
 
@@ -24,23 +24,26 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
         tables = List.copyOf(tables);
     }
 
-    /** The names of its materialized views. */
+    /** Returns the sorted names of the keyspace's materialized views. */
     public List<String> views() {
         return tables.stream().filter(Table::view).map(Table::name).sorted().toList();
     }
 
-    /** Views get their writes in a way of their own, and a hint lives no longer than deletions do. */
+    /**
+     * Returns whether hints may fail to cover a missed write. Materialized views have a separate write path, and a hint
+     * expires after its table's gc_grace_seconds.
+     */
     public boolean mayLoseHints() {
         return !views().isEmpty() || hasShortLivedHints();
     }
 
-    /** Tells whether a table's gc_grace_seconds lets its hints expire within a day. */
+    /** Returns whether a table's gc_grace_seconds lets its hints expire within a day. */
     public boolean hasShortLivedHints() {
         return tables.stream()
                 .anyMatch(table -> table.gcGraceSeconds() < Duration.ofDays(1).toSeconds());
     }
 
-    /** Whether Cassandra keeps this keyspace for itself, replicated or not. */
+    /** Returns whether the name belongs to one of Cassandra's own keyspaces, replicated or not. */
     public static boolean isSystem(String name) {
         return name.equals("system") || name.startsWith("system_");
     }
@@ -49,7 +52,10 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
         return name.startsWith("system_");
     }
 
-    /** Cassandra's own, Reaper's and Stargate's: k8ssandra-operator replicates them to all its datacenters, and puts back what others change. */
+    /**
+     * Returns whether k8ssandra-operator manages the keyspace's replication. It replicates the keyspaces of Cassandra,
+     * Reaper and Stargate to all its datacenters and reverts other changes.
+     */
     public static boolean isKeptByOperators(String name) {
         return Set.of(SYSTEM_AUTH, "system_distributed", "system_traces", "reaper_db", "data_endpoint_auth")
                 .contains(name);

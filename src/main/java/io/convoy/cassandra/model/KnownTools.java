@@ -5,10 +5,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Clients that belong to a cluster and not to its customers: they may stay connected until its nodes leave.
+ * The operational tools of a cluster, as opposed to customers' applications. Tools may stay connected until the nodes
+ * leave.
  *
- * @param names of their users or applications; {@code *} stands for anything
- * @param keyspaces in which they keep what they need themselves
+ * @param namePatterns the user names or application names of the tools; {@code *} matches any text
+ * @param keyspaces the keyspaces in which the tools store their own data
  */
 public record KnownTools(List<String> names, List<String> keyspaces) {
 
@@ -23,12 +24,12 @@ public record KnownTools(List<String> names, List<String> keyspaces) {
         return names.stream().anyMatch(name -> isMeant(name, user) || isMeant(name, application));
     }
 
-    /** Whether a table, named with its keyspace as in {@code reaper_db.leader}, is one of their own. */
+    /** Returns whether a qualified table name, such as {@code reaper_db.leader}, is in a tool's keyspace. */
     public boolean own(String table) {
         return keyspaces.contains(table.substring(0, Math.max(0, table.indexOf('.'))));
     }
 
-    /** Whether a keyspace belongs to applications, and neither to Cassandra nor to a tool. */
+    /** Returns whether a keyspace belongs to applications rather than to Cassandra or a tool. */
     public boolean isUserKeyspace(String keyspace) {
         return !Keyspace.isSystem(keyspace) && !keyspaces.contains(keyspace);
     }

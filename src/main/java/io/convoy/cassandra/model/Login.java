@@ -1,9 +1,9 @@
 package io.convoy.cassandra.model;
 
-/** A user and a password; only the user is ever shown. */
+/** A user name and password. {@link #toString} shows only the user name. */
 public record Login(String user, String password) {
 
-    /** Reads {@code user:password}; the password may hold further colons. */
+    /** Parses {@code user:password}. The password may contain further colons. */
     public static Login parse(String userAndPassword) {
         int colon = userAndPassword.indexOf(':');
         if (colon < 1) {

@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One node of the ring.
+ * The observed state of one node of the ring.
  *
- * @param up as the failure detector of the others sees it
- * @param mode NORMAL, JOINING, LEAVING, MOVING, DECOMMISSIONED, DRAINED …, or UNREACHABLE where its JMX does not answer
- * @param load its data on disk, as gossip tells it
- * @param diskFree free space on its data directories, where it could be asked
- * @param activities what it is busy with: rebuild, repair, bootstrap, …, in Cassandra's words; empty when idle
- * @param rebuildMemory keyspaces of which it remembers streamed ranges ({@code system.available_ranges_v2})
+ * @param isUp whether the failure detectors of the other nodes consider the node up
+ * @param mode NORMAL, JOINING, LEAVING, MOVING, DECOMMISSIONED, DRAINED and so on, or UNREACHABLE if the node's JMX
+ *     does not respond
+ * @param load the size of the node's data on disk, according to gossip
+ * @param diskFree the free space in its data directories, if that could be read
+ * @param activities its running operations by their Cassandra names, such as rebuild, repair or bootstrap; empty if the
+ *     node is idle
+ * @param streamedKeyspaces the keyspaces for which the node has recorded streamed ranges in {@code
+ *     system.available_ranges_v2}
  */
 public record Member(
         String address,

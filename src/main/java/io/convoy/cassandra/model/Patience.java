@@ -3,11 +3,11 @@ package io.convoy.cassandra.model;
 import java.time.Duration;
 
 /**
- * How long Convoy waits for a node.
+ * The timeouts for requests to a Cassandra node.
  *
- * @param connect until a connection stands
- * @param answer until a question is answered
- * @param schemaChange until a change of the schema is answered, which includes the nodes' agreement
+ * @param connect the timeout for establishing a connection
+ * @param response the timeout for the response to one request
+ * @param schemaChange the timeout for a schema change, including the wait for schema agreement
  */
 public record Patience(Duration connect, Duration answer, Duration schemaChange) {
 

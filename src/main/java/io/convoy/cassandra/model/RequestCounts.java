@@ -6,14 +6,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * How many requests one node has counted since it was started. Cassandra counts by consistency level and by table, but not by both, so
- * the requests of applications at one level are what remains when all that may be Cassandra's own or a tool's is subtracted.
+ * The requests that one node has counted since it started. Cassandra counts by consistency level and by table, but not
+ * by both. The applications' requests at a level are therefore estimated by subtracting all requests that may come from
+ * Cassandra itself or from a tool.
  *
- * @param byName by level ({@code Read-QUORUM}, {@code Write-ALL}); by keyspace ({@code Read/system_auth}, {@code Write/reaper_db}); the
- *     transactions that it has coordinated ({@code CASRead}, {@code CASWrite}), and those that it has prepared as a replica ({@code
- *     Prepare/shop}); {@link #ROLE_READS} and {@link #LOGINS}
- * @param beforeLevels the counts by keyspace as they were just before those by level were read; {@code byName} has them as they were just
- *     after
+ * @param counters the counts by level ({@code Read-QUORUM}, {@code Write-ALL}) and by keyspace ({@code
+ *     Read/system_auth}, {@code Write/reaper_db}), the coordinated transactions ({@code CASRead}, {@code CASWrite}),
+ *     the transactions prepared as a replica ({@code Prepare/shop}), {@link #ROLE_READS} and {@link #LOGINS}
+ * @param countersBeforeLevels the counts by keyspace from just before the counts by level were read; {@code counters}
+ *     has them from just after
  */
 public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLevels, Authentication authentication) {
 
@@ -21,18 +22,25 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
     public static final String LOGINS = "Logins";
     public static final String PREPARE = "Prepare/";
 
-    /** A login reads the password hash and the role; a short session reads the role again when its cache entry expires. */
+    /**
+     * The maximum number of role reads that one login explains. A login reads the password hash and the role, and a
+     * short session reads the role again when its cache entry expires.
+     */
     private static final int ROLE_READS_PER_LOGIN = 5;
 
-    /** Drivers read the first two at ONE, and repairs and view builds write the third at ONE. */
+    /**
+     * The system keyspaces that are used at ONE. Drivers read the first two, and repairs and view builds write the
+     * third.
+     */
     private static final List<String> USED_AT_ONE = List.of("system", "system_schema", "system_distributed");
 
     /**
-     * How a node uses system_auth.
+     * The settings that determine at which consistency levels a node accesses system_auth.
      *
      * @param readLevel {@code auth_read_consistency_level}
      * @param writeLevel {@code auth_write_consistency_level}
-     * @param isDefaultRoleInUse whether it keeps reading the role {@code cassandra}, which is always read at QUORUM
+     * @param isDefaultRoleInUse whether the node keeps reading the role {@code cassandra}, which is always read at
+     *     QUORUM
      */
     public record Authentication(String readLevel, String writeLevel, boolean isDefaultRoleInUse) {
 
@@ -48,14 +56,20 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
         this(byName, Map.of(), Authentication.DEFAULT);
     }
 
-    /** A lower bound of the applications' requests at this level. The tools' transactions at SERIAL are still among them. */
+    /**
+     * Returns a lower bound for the applications' requests at this level. The tools' transactions at SERIAL are not
+     * subtracted.
+     */
     long at(CrossingLevel level, KnownTools tools) {
         long reads = count("Read-" + level) - authReads(level) - byOthers("Read/", level, tools);
         long writes = count("Write-" + level) - authWrites(level) - byOthers("Write/", level, tools);
         return Math.max(0, reads) + Math.max(0, writes);
     }
 
-    /** The same since the node's start, during which the role {@code cassandra} may have been in use at any time. */
+    /**
+     * Returns the lower bound of {@link #countAtLevel} for the whole time since the node started, assuming that the
+     * role {@code cassandra} was in use.
+     */
     long atSinceStart(CrossingLevel level, KnownTools tools) {
         Authentication cautious = new Authentication(authentication.readLevel(), authentication.writeLevel(), true);
         return new RequestCounts(byName, beforeLevels, cautious).at(level, tools);
@@ -86,12 +100,15 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
                 .sum();
     }
 
-    /** Lightweight transactions, and reads at SERIAL or LOCAL_SERIAL, that this node has coordinated. */
+    /**
+     * Returns the number of lightweight transactions, and of reads at SERIAL or LOCAL_SERIAL, that this node has
+     * coordinated.
+     */
     long transactions() {
         return count("CASRead") + count("CASWrite");
     }
 
-    /** The Paxos rounds in which this node was a replica, by keyspace; those without any are left out. */
+    /** Returns the Paxos rounds in which this node was a replica, by keyspace. Keyspaces without any are left out. */
     Map<String, Long> preparesByKeyspace() {
         Map<String, Long> prepares = new TreeMap<>();
         byName.forEach((name, count) -> {
@@ -102,17 +119,16 @@ public record RequestCounts(Map<String, Long> byName, Map<String, Long> beforeLe
         return prepares;
     }
 
-    /** What has come since; all of it where the node was restarted meanwhile. */
+    /** Returns the increase since an earlier reading, or the full counts if the node has restarted in between. */
     RequestCounts since(RequestCounts earlier) {
-        // A count by keyspace also falls when a table is dropped.
+        // Counts by keyspace cannot indicate a restart, because they also decrease when a table is dropped.
         if (byName.entrySet().stream()
                 .anyMatch(now -> !now.getKey().contains("/") && now.getValue() < earlier.count(now.getKey()))) {
             return this;
         }
         Map<String, Long> came = new TreeMap<>();
-        // The interval of the counts that are subtracted encloses that of the counts by level. Otherwise one request
-        // between two
-        // readings of a node would look like a client.
+        // The counts by keyspace, which are subtracted later, must span a wider interval than the counts by level.
+        // Otherwise a request that arrives while a node is being read would be attributed to a client.
         byName.forEach((name, count) ->
                 came.put(name, Math.max(0, count - earlier.beforeLevels.getOrDefault(name, earlier.count(name)))));
         return new RequestCounts(

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.model;
 
 /**
- * Reads and writes of clients that coordinators have answered since they were started.
+ * The client reads and writes that coordinators have served since they started.
  *
- * @param micros how long all of them took together
+ * @param totalLatencyMicros the sum of the latencies of these requests
  */
 public record RequestTotals(long requests, long micros) {
 
@@ -13,7 +13,7 @@ public record RequestTotals(long requests, long micros) {
         return new RequestTotals(requests + other.requests, micros + other.micros);
     }
 
-    /** What has come since; nothing where a node was started anew meanwhile. */
+    /** Returns the increase since an earlier reading, or {@link #NONE} if a node has restarted in between. */
     public RequestTotals since(RequestTotals earlier) {
         return requests < earlier.requests || micros < earlier.micros
                 ? NONE

@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a node says that it runs. Several databases speak CQL and are no Apache Cassandra.
+ * The data that identifies which database a node runs. Several databases support CQL but are not Apache Cassandra.
  *
- * @param host by which it was reached
- * @param release as it names it
- * @param columns those of its {@code system.local}
- * @param tables those of its keyspace {@code system}
- * @param keyspaces all of them
+ * @param host the host name or address at which the node was reached
+ * @param release the release version that the node reports
+ * @param columns the columns of its {@code system.local} table
+ * @param tables the tables of its {@code system} keyspace
+ * @param keyspaces the names of all its keyspaces
  */
 public record Software(
         String host,
@@ -31,7 +31,7 @@ public record Software(
         keyspaces = Set.copyOf(keyspaces);
     }
 
-    /** Why Convoy cannot even look at it; empty for every Cassandra from 4.0 on. */
+    /** Returns why Convoy cannot even observe this database, or empty for Apache Cassandra 4.0 and later. */
     public Optional<String> objection() {
         return product()
                 .map(product -> "it is " + product + ", not Apache Cassandra, and Convoy does not move it")

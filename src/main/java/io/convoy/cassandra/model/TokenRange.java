@@ -3,10 +3,16 @@ package io.convoy.cassandra.model;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
-/** The tokens above {@code left} up to and including {@code right}, in the partitioner's decimal digits; it may wrap around. */
+/**
+ * The tokens above {@code left} up to and including {@code right}, as decimal numbers. The range may wrap around the
+ * ring.
+ */
 public record TokenRange(String left, String right) {
 
-    /** Reads one element of {@code system.available_ranges_v2}: 4 bytes, then twice a length and a signed token. */
+    /**
+     * Decodes one range from {@code system.available_ranges_v2}: a 4-byte header, then two signed tokens, each preceded
+     * by its length.
+     */
     public static TokenRange decode(ByteBuffer blob) {
         ByteBuffer bytes = blob.duplicate();
         bytes.getInt();
@@ -19,13 +25,13 @@ public record TokenRange(String left, String right) {
         return new BigInteger(token).toString();
     }
 
-    /** As {@code rebuild} takes it. */
+    /** Formats the range as the {@code rebuild} operation expects it. */
     @Override
     public String toString() {
         return "(" + left + "," + right + "]";
     }
 
-    /** As {@code repairAsync} takes it. */
+    /** Formats the range as the {@code repairAsync} operation expects it. */
     public String forRepair() {
         return left + ":" + right;
     }

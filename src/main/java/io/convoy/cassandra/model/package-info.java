@@ -1,6 +1,6 @@
 /**
- * A Cassandra cluster in values that know nobody: versions, logins, ranges, settings. Everybody may know these
- * values.
+ * The value types that describe a Cassandra cluster: versions, logins, ranges and settings. They depend on no other
+ * Cassandra package, so every package may use them.
  */
 @NullMarked
 package io.convoy.cassandra.model;

@@ -4,10 +4,10 @@ import io.convoy.execution.run.StepContext;
 import java.util.Optional;
 
 /**
- * A person's way past a check.
+ * An operator's decision to continue despite a failed check.
  *
- * @param reason the comment with which the step was answered, if it was
- * @param command the command line that answers it
+ * @param reason the comment with which the operator answered the step; empty if the step has not been answered
+ * @param command the command line that answers the step
  */
 record Acceptance(Optional<String> reason, String command) {
 

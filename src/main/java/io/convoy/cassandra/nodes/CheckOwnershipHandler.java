@@ -23,7 +23,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Computes from the ring's tokens how much each new node will store, before any of them has data. */
+/**
+ * Checks from the ring's tokens that the new nodes will own balanced shares of the data, before any of them has data.
+ */
 @Singleton
 final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
 

@@ -30,10 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks what a move leaves in the configuration of the remaining nodes.
+ * Checks the seeds and {@code auto_bootstrap} of the nodes that remain after a migration.
  *
- * <p>A node without any seed in the ring cannot start after a stop of all nodes, so the step waits for the operator. Seeds that have
- * left beside valid ones, and {@code auto_bootstrap}, which matters only at a node's first start, are follow-ups in the evidence.
+ * <p>A node with no seed in the ring cannot start after a full cluster stop, so the step waits for the operator. Two
+ * harmless cases are only listed as follow-ups in the evidence: stale seeds next to valid ones, and {@code
+ * auto_bootstrap}, which matters only at a node's first start.
  */
 @Singleton
 final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
@@ -44,10 +45,10 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     private final CassandraConnections links;
 
     /**
-     * What one node is configured with.
+     * The startup settings of one node.
      *
-     * @param seeds the addresses in its seed list, its own included
-     * @param bootstraps whether it was started with {@code auto_bootstrap: true}
+     * @param seeds the addresses in the node's seed list, including its own
+     * @param autoBootstrap whether the node was started with {@code auto_bootstrap: true}
      */
     record Startup(Set<String> seeds, boolean bootstraps) {}
 
@@ -74,7 +75,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 .reloadSeeds()
                 .orElseThrow(() -> new UnreachableException(
                         node + " cannot read the seeds from its cassandra.yaml; see its log")));
-        // Gossip leaves the node itself out, so only the list with which it was started tells whether it is a seed.
+        // The reloaded list omits the node itself, so only the list from its startup shows whether it is a seed.
         String atStart = settings.find("seed_provider.parameters.seeds").orElse("");
         if (Arrays.stream(atStart.split(",", -1))
                 .map(String::strip)
@@ -135,7 +136,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 .toList();
     }
 
-    /** Up to three nodes of each datacenter, from different racks where it has them. */
+    /** Suggests up to three seeds for each datacenter, from different racks if possible. */
     private static List<String> suggestSeeds(List<Peer> ring) {
         Map<String, List<Peer>> datacenters = ring.stream()
                 .sorted(Comparator.comparing(Peer::address, AddressOrder.BY_NUMBER))

@@ -17,7 +17,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Lets one node leave the ring. */
+/** Removes one node from the ring. */
 @Singleton
 final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Leaving> {
 
@@ -64,8 +64,9 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
     }
 
     /**
-     * A node that leaves streams what it has of system_auth to its neighbours, and cannot while one of them is down. Where
-     * nothing else is replicated to the datacenter, such a neighbour is on its way out too, and is removed before.
+     * Returns a down node of the datacenter if there is one, and otherwise the step's node. A leaving node streams its
+     * part of system_auth to its peers, which fails while one of them is down. If nothing else is replicated to the
+     * datacenter, the down peer is due to leave anyway and is removed first.
      */
     private static String firstToLeave(DecommissionNode step, ClusterConnections link, Ring ring) {
         GossipView gossip = GossipView.ofAny(ring.addresses(), link);
@@ -77,8 +78,9 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
     }
 
     /**
-     * Cassandra keeps as many nodes as any keyspace has replicas there. That stops the last node, which is not the plan's last one if that
-     * was dead, and it includes keyspaces whose loss an operator has accepted.
+     * Returns whether Cassandra would refuse an unforced decommission because a keyspace would have more replicas than
+     * nodes in the datacenter. This affects the last node, which is not the plan's last one if that was dead. Keyspaces
+     * whose loss an operator has accepted count too.
      */
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
         return Schema.replications(node).values().stream()

@@ -26,8 +26,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Waits until no node of a datacenter keeps hints for nodes elsewhere: with it would go writes that these have missed. A node lists
- * none that it has only just written, nor those for a node that is down; so all must be up, and some time must pass without any.
+ * Waits until no node of a datacenter holds hints for nodes in other datacenters, because those writes would be lost
+ * with the node. A node lists neither hints that it has only just written nor hints for a node that is down. All nodes
+ * must therefore be up, and no hint may appear for a quiet period.
  */
 @Singleton
 final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHintsHandler.Quiet> {
@@ -38,10 +39,15 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
 
     private final CassandraConnections links;
 
-    /** Between two looks further apart, nodes may have been down and have come back. */
+    /** The gap between two polls after which the quiet period restarts, because a node may have been down unnoticed. */
     private static final Duration NOT_LOOKED = Duration.ofMinutes(1);
 
-    /** Since when no hint has been seen, and when that was looked at last. */
+    /**
+     * The period in which no hint has been seen.
+     *
+     * @param since the start of the period
+     * @param seen the time of the last poll
+     */
     record Quiet(Instant since, Instant seen) {}
 
     DeliverHintsHandler(CassandraConnections links) {
@@ -66,7 +72,7 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 ring.in(step.datacenter()).stream().map(Peer::address).toList();
         NodeAnswers<Set<String>> hints = NodeAnswers.ask(
                 coordinators, node -> new NodeViews(link.cql(node)).hintsOutside(step.datacenter()), links.threads());
-        // The guard of the next deletion then knows for how long no hint has been written.
+        // The counters are recorded so that the guard of the next deletion knows how long no hint has been written.
         HintCounters.track(
                 context,
                 step.datacenter(),
@@ -80,7 +86,10 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 : judge(obstacles(hints, down), memory, context.now());
     }
 
-    /** A rollback waits for nobody who is down: it may be the reason for it. */
+    /**
+     * Evaluates the hints during a rollback, ignoring nodes that are down. Such a node may be the reason for the
+     * rollback.
+     */
     static Outcome goBack(NodeAnswers<Set<String>> hints, List<String> down, StepMemory<Quiet> memory, Instant now) {
         Map<String, Set<String>> deliverable = new TreeMap<>();
         hints.given().forEach((node, missed) -> {
@@ -98,9 +107,9 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
     }
 
     /**
-     * What may still hold a write back.
+     * Lists the reasons why a hint may still be undelivered.
      *
-     * @param hints for whom each node keeps some
+     * @param hints the addresses for which each node holds hints
      */
     static List<String> obstacles(NodeAnswers<Set<String>> hints, List<String> down) {
         List<String> obstacles = new ArrayList<>();

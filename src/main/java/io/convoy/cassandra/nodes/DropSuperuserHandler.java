@@ -13,7 +13,7 @@ import io.convoy.plan.model.CassandraStep.DropSuperuser;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/** Drops Convoy's own superuser, with the customer's login: nobody can drop himself. */
+/** Drops Convoy's own superuser. It logs in with the customer's credentials, because a role cannot drop itself. */
 @Singleton
 final class DropSuperuserHandler implements StatelessHandler<DropSuperuser> {
 

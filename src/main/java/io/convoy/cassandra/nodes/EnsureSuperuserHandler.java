@@ -17,13 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Makes Convoy's own superuser and sees that it can log in. */
+/** Creates Convoy's own superuser and verifies that it can log in. */
 @Singleton
 final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, EnsureSuperuserHandler.Made> {
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-    /** When its password was set. */
+    /** The step memory that records when the role's password was set. */
     record Made(Instant at) {}
 
     private final CassandraConnections links;
@@ -57,7 +57,8 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
             link.logInAgain();
             return Outcome.done("The role " + step.role() + " is a superuser and has logged in to " + node.endpoint());
         }
-        // Nobody may change SUPERUSER of himself, and 5.0 lets a password be changed every five seconds at most.
+        // The ALTER is not repeated at once: a role may not change its own SUPERUSER flag, and 5.0 allows only one
+        // password change every five seconds.
         if (ready && memory.known().isPresent()) {
             memory.forget();
             return Outcome.retry("The role " + step.role() + " is there, but " + node.endpoint()

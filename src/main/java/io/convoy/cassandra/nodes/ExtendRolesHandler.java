@@ -7,7 +7,7 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.CassandraStep.ExtendRoles;
 import jakarta.inject.Singleton;
 
-/** Lets the roles that are limited to an old datacenter use its replacement. */
+/** Grants the roles that are restricted to an old datacenter access to its replacement. */
 @Singleton
 final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {
 

@@ -23,7 +23,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Waits until the nodes of a new datacenter are full members, as each node of the cluster sees it. */
+/** Waits until every node of the cluster sees the nodes of a new datacenter as full members. */
 @Singleton
 final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
 
@@ -84,14 +84,17 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
         return new Outcome.Waiting(Progress.of(detail, fraction, parts), LOOK_AGAIN);
     }
 
-    /** A node with another snitch or rackdc file joins elsewhere, and the step would wait for it in vain. */
+    /**
+     * Returns a message if a planned node has joined another datacenter. That happens with a wrong snitch or rackdc
+     * file, and the step would wait for the node forever.
+     */
     static Optional<String> wrongDatacenter(JoinDatacenter step, Cluster cluster, Ring ring) {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
                 .filter(planned -> planned.datacenter().name().equals(step.datacenter()))
                 .flatMap(planned -> planned.datacenter().nodes(cluster.name()).stream())
                 .flatMap(node -> node.address().flatMap(ring::find).stream())
-                // Gossip lists a node as "unknown" until its datacenter has arrived.
+                // Gossip lists a node's datacenter as "unknown" until it has received the real one.
                 .filter(peer -> !peer.datacenter().equals(step.datacenter())
                         && !peer.datacenter().equals("unknown"))
                 .findFirst()
@@ -112,7 +115,10 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
                         + " let it join again in the planned rack");
     }
 
-    /** NORMAL, or what keeps this node from being taken for that. */
+    /**
+     * Returns NORMAL if the node is in that mode and sees all others up, and otherwise a phrase that describes the
+     * problem.
+     */
     private static String mode(ClusterConnections link, String address, Ring ring) {
         StorageService jmx = link.jmx(address);
         String mode = jmx.operationMode();

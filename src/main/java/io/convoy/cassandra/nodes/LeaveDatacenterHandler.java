@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lets all nodes of a datacenter leave the ring, one after the other, once no keyspace needs them. */
+/** Removes all nodes of a datacenter from the ring, one at a time, once no keyspace needs them. */
 @Singleton
 final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Leaving> {
 
@@ -84,7 +84,10 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Leavi
         return Outcome.waiting(detail, LOOK_AGAIN);
     }
 
-    /** A node that leaves streams to its neighbours, and cannot while one of them is down. */
+    /**
+     * Sorts the nodes that are down to the front. A leaving node streams to its peers, which fails while one of them is
+     * down.
+     */
     private static List<Peer> downFirst(List<Peer> members, ClusterConnections link, Ring ring) {
         Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
         return members.stream()

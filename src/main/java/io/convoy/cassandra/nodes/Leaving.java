@@ -1,8 +1,8 @@
 package io.convoy.cassandra.nodes;
 
 /**
- * The node that was last asked to leave the ring.
+ * The step memory that records which node was last asked to leave the ring.
  *
- * @param failed whether that came to nothing, so that another attempt asks it again
+ * @param failed whether that attempt failed, in which case the next attempt asks the node again
  */
 record Leaving(String address, boolean failed) {}

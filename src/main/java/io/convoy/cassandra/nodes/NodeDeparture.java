@@ -23,23 +23,23 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Brings one node out of the ring: by decommission where it is up, by its host id where it is down. Both go on inside the
- * cluster whatever becomes of Convoy, and are found again by what the nodes say of themselves.
+ * Removes one node from the ring: by decommission if it is up, or by {@code removenode} if it is down. Both operations
+ * continue in the cluster if Convoy crashes, and their progress is recovered from the state that the nodes report.
  */
 final class NodeDeparture {
 
-    // The node has not heard yet that the last one has left: it goes by itself.
+    // The error of a node that has not yet learned that the previous node has left. It resolves itself.
     private static final String MOVING = "data is currently moving";
 
-    // A node of 4.1 says this when it is asked again while its decommission runs.
+    // The error of a 4.1 node that is asked to decommission again while its decommission is running.
     private static final String STILL_LEAVING = "still decommissioning";
 
     private final Map<String, Future<Optional<String>>> asked = new ConcurrentHashMap<>();
 
     /**
-     * How far a node's departure is.
+     * The progress of a node's departure from the ring.
      *
-     * @param failed it has come to an end without success
+     * @param hasFailed whether the departure has ended without success
      */
     record State(boolean gone, boolean failed, String words) {
         static State gone(String words) {
@@ -56,9 +56,9 @@ final class NodeDeparture {
     }
 
     /**
-     * Looks, begins the departure where nobody has, and looks again.
+     * Reads the node's state and starts its departure if none is running.
      *
-     * @param memory of the last departure: one that has failed is begun again
+     * @param memory the record of the last attempt; a failed attempt is started again
      */
     State advance(ClusterConnections link, String address, boolean force, StepMemory<Leaving> memory) {
         boolean retry = !memory.known().equals(Optional.of(new Leaving(address, false)));
@@ -67,7 +67,11 @@ final class NodeDeparture {
         return state;
     }
 
-    /** The same, whatever became of an earlier one; {@code retry} begins a failed one again. */
+    /**
+     * Polls the departure without a step memory.
+     *
+     * @param retry whether a failed departure is started again
+     */
     State advance(ClusterConnections link, String address, boolean force, boolean retry) {
         CqlNode node = link.anyCql();
         Ring ring = Ring.of(link, node);
@@ -118,7 +122,10 @@ final class NodeDeparture {
         };
     }
 
-    /** Before 5.0 a node stays LEAVING when its decommission fails. Only asking again tells that from one that still runs. */
+    /**
+     * Handles a LEAVING node before 5.0, which stays in that mode when its decommission fails. Only a new request
+     * distinguishes a failed decommission from a running one.
+     */
     State resume(String address, boolean retry, Supplier<Future<Optional<String>>> decommission) {
         if (isUnanswered(address)) {
             return State.underway(address + " is leaving: " + leaving(address));
@@ -165,7 +172,10 @@ final class NodeDeparture {
                 address, other.beginRemoveNode(hostId), "it is down; its removal was started by " + other.address());
     }
 
-    /** Cassandra throws between dropping the removed node's tokens and clearing its record of the removal. */
+    /**
+     * Reads the status of a node removal. Cassandra throws between dropping the removed node's tokens and clearing its
+     * record of the removal, so that error is treated as progress.
+     */
     private static String readRemovalStatus(StorageService node) {
         try {
             return node.removalStatus();
@@ -180,7 +190,7 @@ final class NodeDeparture {
 
     private State begin(String address, Future<Optional<String>> answer, String words) {
         asked.put(address, answer);
-        // Most objections come at once.
+        // The wait is short, because most rejections arrive immediately.
         return answer(address, 500)
                 .filter(why -> !isTransient(why))
                 .map(why -> State.failed(address + ": " + words + " and refused: " + why))
@@ -223,7 +233,7 @@ final class NodeDeparture {
         }
     }
 
-    /** Another member that is NORMAL, to be asked about this one. */
+    /** Returns another member in mode NORMAL, which can report on the leaving node. */
     private static Optional<String> witness(ClusterConnections link, Ring ring, String address) {
         List<String> others = ring.addresses().stream()
                 .filter(other -> !other.equals(address))

@@ -7,7 +7,7 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import jakarta.inject.Singleton;
 
-/** Takes back the access that {@link ExtendRolesHandler} has given. */
+/** Revokes the datacenter access that {@link ExtendRolesHandler} has granted. */
 @Singleton
 final class RestrictRolesHandler implements StatelessHandler<RestrictRoles> {
 

@@ -25,8 +25,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Looks for nodes in the ring of those that stay, by address and by host id: they may stand there under another datacenter than the
- * plan's, or under another address. Those that are where the plan has them, and that no keyspace needs, are let out; else a person has to.
+ * Checks that nodes have left the ring before they are deleted. It asks a remaining node and matches by address and
+ * host id, because a node may be listed under another datacenter or address than planned.
+ *
+ * <p>A member is removed automatically if it is in its planned datacenter and no keyspace needs it. Otherwise the
+ * operator must remove it.
  */
 @Singleton
 final class RingMembership implements Membership {
@@ -52,7 +55,11 @@ final class RingMembership implements Membership {
         return obstacle(context.cluster(), context.notes(), asked, addresses(step));
     }
 
-    /** @param leaving the addresses of all nodes that are about to go */
+    /**
+     * Returns why the step's nodes cannot be deleted yet, or empty if none of them is in the ring.
+     *
+     * @param leavingAddresses the addresses of all nodes that are about to be deleted
+     */
     Optional<Outcome> obstacle(Cluster cluster, RunNotes notes, RetireNodes step, Set<String> leaving) {
         ClusterConnections link = links.to(cluster);
         Set<String> addresses = addresses(step);
@@ -78,7 +85,8 @@ final class RingMembership implements Membership {
                             + ". Run 'nodetool decommission' on it. Convoy deletes it after it has left",
                     LOOK_LATER);
         }
-        // One that was asked before, so that a departure that has failed is told and not begun for ever.
+        // The memory pretends that the node was asked before, so that a failed departure is reported instead of being
+        // restarted forever.
         StepMemory<Leaving> asked = new StepMemory<>(Optional.of(new Leaving(member.address(), false)));
         NodeDeparture.State state = departure.advance(link, member.address(), true, asked);
         return state.failed()
@@ -86,7 +94,10 @@ final class RingMembership implements Membership {
                 : Outcome.waiting("Before it is deleted, " + state.words(), LOOK_AGAIN);
     }
 
-    /** Those of the step's nodes that the ring has; all of the datacenter where the plan knows no addresses. Pure. */
+    /**
+     * Returns the step's nodes that are in the ring. If the plan lacks the address of a node, all members of the
+     * datacenter are included.
+     */
     static List<Peer> members(Ring ring, RetireNodes step, Collection<String> hostIds) {
         Set<String> addresses = addresses(step);
         boolean unnamed = addresses.size() < step.nodes().size();
@@ -97,7 +108,7 @@ final class RingMembership implements Membership {
                 .toList();
     }
 
-    /** One that stays: those that go may not have heard of it. */
+    /** Returns a session to a node that stays in the cluster, because the view of the leaving nodes may be stale. */
     private static CqlNode witness(ClusterConnections link, Set<String> leaving) {
         return Ring.read(link.anyCql()).addresses().stream()
                 .filter(address -> !leaving.contains(address))

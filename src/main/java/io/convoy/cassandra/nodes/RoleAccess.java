@@ -15,14 +15,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Changes the datacenters of roles that were given {@code ACCESS TO DATACENTERS}. Roles without such a limit are left alone. */
+/**
+ * Changes the datacenters of roles that are restricted with {@code ACCESS TO DATACENTERS}. Unrestricted roles are not
+ * changed.
+ */
 final class RoleAccess {
 
     private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
 
     private RoleAccess() {}
 
-    /** Grants or withdraws {@code datacenter} for every limited role that may use {@code source}, and reads the roles again. */
+    /**
+     * Grants or revokes access to {@code datacenter} for every restricted role that may use {@code source}. The outcome
+     * is done only when a poll finds nothing left to change.
+     */
     static Outcome apply(ClusterConnections link, String source, String datacenter, boolean granted) {
         CqlNode node = link.anyCql();
         Set<String> inRing =
@@ -53,7 +59,10 @@ final class RoleAccess {
         return Outcome.waiting("Changed the datacenters of " + String.join(", ", changes.keySet()), CHECK_AGAIN);
     }
 
-    /** The new datacenters of the roles that need a change. Cassandra refuses the names of datacenters that have left. */
+    /**
+     * Returns the new datacenter set of each role that needs a change. Datacenters that have left the ring are dropped,
+     * because Cassandra rejects their names.
+     */
     static Map<String, Set<String>> changes(
             Map<String, Set<String>> limits, Set<String> inRing, String datacenter, boolean granted) {
         Map<String, Set<String>> changes = new TreeMap<>();

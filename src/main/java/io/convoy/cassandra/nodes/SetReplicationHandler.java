@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Alters how a keyspace is replicated and waits until every node knows. An answer that was lost is looked up, not repeated. */
+/**
+ * Alters a keyspace's replication and waits for schema agreement. If the response is lost, the next poll reads the
+ * replication instead of repeating the statement blindly.
+ */
 @Singleton
 final class SetReplicationHandler implements StatelessHandler<SetReplication> {
 
@@ -53,7 +56,7 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
         Replication wanted = withoutGoneDatacenters(step.replication(), ring, context.cluster());
         Optional<String> apart = agreement.disagreement(link, ring);
         if (apart.isPresent()) {
-            // Altering a schema that has come apart makes it worse.
+            // A schema change during a schema disagreement would make the disagreement worse.
             return Outcome.waiting(
                     "Keyspace " + step.keyspace()
                             + before.map(now -> " has " + now).orElse(" is not listed") + ", but " + apart.get(),
@@ -71,7 +74,10 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
         return alter(new SetReplication(step.keyspace(), wanted), before.get(), node, () -> listDownNodes(link, ring));
     }
 
-    /** Cassandra refuses the name of a datacenter without nodes. A new datacenter stays, so that its absence is not passed over. */
+    /**
+     * Removes the datacenters without nodes from the replication, because Cassandra rejects their names. A new
+     * datacenter is kept, so that its absence causes an error.
+     */
     static Replication withoutGoneDatacenters(Replication planned, Ring ring, Cluster cluster) {
         Map<String, Integer> factors = new TreeMap<>(planned.factors());
         factors.keySet()
@@ -89,7 +95,10 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
                 .toList();
     }
 
-    /** Convoy does not remove such a node itself: it may hold hints and replicas, and starting it again loses nothing. */
+    /**
+     * Asks the operator to start or remove the stopped nodes. Convoy does not remove them itself, because they may hold
+     * hints and replicas, and restarting them loses nothing.
+     */
     private static Outcome askForStoppedNodes(String change, List<Peer> stopped) {
         return Outcome.NeedsOperator.of(
                 change + " is refused while a node that was shut down is in the ring",

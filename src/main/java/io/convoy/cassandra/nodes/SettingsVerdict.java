@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decides which settings of new nodes are compared, and which differences stop the run. Pure. */
+/** Decides which settings of new nodes are compared and which differences stop the run. It does no I/O. */
 final class SettingsVerdict {
 
     private final VerifySettings step;
@@ -27,7 +27,9 @@ final class SettingsVerdict {
         step.chosen().forEach(comparison::deliberate);
     }
 
-    /** Adds a node; without settings if it asks for a login that it cannot check yet. */
+    /**
+     * Adds a node to the check. The settings are empty if the node requires a login but has no roles to verify one yet.
+     */
     void add(String node, Optional<EffectiveSettings> settings) {
         settings.ifPresentOrElse(actual -> compare(node, actual), () -> addSecured(node));
     }
@@ -70,10 +72,11 @@ final class SettingsVerdict {
 
     private boolean isCritical(String key, EffectiveSettings actual) {
         return switch (key) {
-            // The number of tokens need not match the source's; it is critical where it was ordered.
+            // The number of tokens need not match the source's. It is critical only if the plan specifies it.
             case SettingKeys.TOKENS ->
                 step.planned().containsKey(key) || step.chosen().containsKey(key);
-            // Operators switch hints off on running nodes for a while; a new node that keeps them loses nothing.
+            // Operators sometimes disable hints temporarily on running nodes, so a new node with hints enabled is never
+            // a critical difference.
             case "hinted_handoff_enabled" -> !actual.has(key, "true");
             default -> SettingKeys.isCritical(key);
         };

@@ -20,13 +20,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Compares the effective settings of new nodes with those that the source has now, and with the plan. */
+/**
+ * Compares the effective settings of new nodes with the current settings of the source datacenter and with the plan.
+ */
 @Singleton
 final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
 
     private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
 
-    /** A node may refuse logins for some seconds after its roles have arrived. */
+    /**
+     * How long unreadable nodes are tolerated before the step blocks. A node may refuse logins for some seconds after
+     * its roles have arrived.
+     */
     private static final Duration GRACE = Duration.ofMinutes(2);
 
     private final CassandraConnections links;
@@ -87,7 +92,9 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
                         CHECK_AGAIN.multipliedBy(10));
     }
 
-    /** The node's name in the inventory with its address, or the address alone. */
+    /**
+     * Returns the node's inventory name with its address, or only the address if the inventory does not list the node.
+     */
     private static String label(Cluster cluster, String address) {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())

@@ -1,6 +1,6 @@
 /**
- * Nodes join and leave; keyspaces follow, and so does Convoy's own superuser. Nobody imports it: the container finds
- * what is in it.
+ * The step handlers that add and remove Cassandra nodes, change replication, and manage roles, including Convoy's own
+ * superuser. The container discovers them.
  */
 @NullMarked
 package io.convoy.cassandra.nodes;

@@ -30,22 +30,23 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * How a cluster gets new datacenters and, where they replace old ones, loses these.
+ * Builds the plan that adds datacenters to a cluster and removes the old ones that they replace.
  *
- * <p>Several datacenters join together and are filled one after the other; then the clients of each move, and the old ones leave behind
- * one point of no return.
+ * <p>Several new datacenters join together and are filled one after the other. Then the clients of each move, and the
+ * old datacenters leave after a single point of no return.
  *
- * <p>A pure function of the cluster's target, the policy and the ring that was observed: the same input gives the same bytes, in
- * whatever order the nodes and keyspaces were seen. The phases, and what holds between them:
+ * <p>The plan is a pure function of the cluster's target, the policy and the observed ring: the same input gives the
+ * same bytes, regardless of the order in which nodes and keyspaces were read. The phases and their guarantees are:
  *
  * <ol>
- *   <li>Preflight, safety: no node joins before every keyspace counts its replicas per datacenter.
- *   <li>Provision: the new nodes are in the ring, empty.
- *   <li>Replication: system_auth first; afterwards every write reaches both datacenters.
- *   <li>Freeze, rebuild, release: the past is copied while no table can go.
- *   <li>Verification, cutover, point of no return: up to here every write is sent to the source too, so the run can be rolled back.
- *   <li>Retirement: system_auth keeps one replica there until the last node has left.
- *   <li>Aftercare.
+ * <li>Preflight and safety: no node joins before every keyspace is replicated per datacenter.
+ * <li>Provision: the new nodes are in the ring and empty.
+ * <li>Replication: system_auth comes first; afterwards every write reaches both datacenters.
+ * <li>Freeze, rebuild and release: existing data is copied while no table can be dropped.
+ * <li>Verification, cutover and point of no return: until here every write also goes to the source, so the run can be
+ * rolled back.
+ * <li>Retirement: system_auth keeps one replica in the old datacenter until its last node has left.
+ * <li>Aftercare.
  * </ol>
  */
 public final class AddDatacenterPlan {
@@ -56,7 +57,9 @@ public final class AddDatacenterPlan {
         this.policy = policy;
     }
 
-    /** Plans the move; without an observed ring the plan is a blocked sketch of it. */
+    /**
+     * Builds the plan for nodes that the provisioner manages. Without an observed ring, the result is a blocked draft.
+     */
     public ChangePlan of(String fleet, Cluster cluster, Optional<Topology> observed) {
         return of(fleet, ClusterMigration.of(cluster, observed));
     }
@@ -73,7 +76,7 @@ public final class AddDatacenterPlan {
         return plan.with(overview(all.first()));
     }
 
-    /** Plans the move where a platform starts and stops the nodes. */
+    /** Builds the plan for nodes that a platform such as Kubernetes starts and stops. */
     public ChangePlan of(String fleet, Cluster cluster, Optional<Topology> observed, PlatformPhases platform) {
         return of(fleet, ClusterMigration.of(cluster, observed), platform);
     }
@@ -138,7 +141,11 @@ public final class AddDatacenterPlan {
         return StepDraft.numbered(drafts);
     }
 
-    /** @param whole the ring with every new datacenter */
+    /**
+     * Creates the steps from the cutover to the retirement of the old datacenters.
+     *
+     * @param fullTopology the expected ring after all new datacenters have been filled
+     */
     private List<StepDraft> departure(List<DatacenterMigration> moves, Optional<Topology> whole, NodeSteps nodes) {
         if (moves.isEmpty()) {
             return List.of();

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jboss.logging.Logger;
 
-/** Looks at a Cassandra cluster once, and plans from what it saw how a new datacenter comes in. */
+/** Observes a Cassandra cluster once and plans the addition of its new datacenters from that snapshot. */
 @Singleton
 final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
 
@@ -65,7 +65,7 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
         return look(cluster).first().observed().map(Topology::clients).map(AddDatacenterPlanner::told);
     }
 
-    /** Of each role with each driver, from where it is connected. */
+    /** Returns one line for each combination of role and driver, with the addresses from which it connects. */
     private static List<String> told(List<ClientConnection> clients) {
         Map<String, TreeSet<String>> addresses = new TreeMap<>();
         clients.forEach(client -> addresses

@@ -16,7 +16,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
 
-/** Puts the parts together that everything about Cassandra shares. */
+/** Produces the beans that all Cassandra packages share. */
 @Singleton
 final class CassandraBeans {
 

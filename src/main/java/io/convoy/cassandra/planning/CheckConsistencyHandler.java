@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Counts the clients' requests twice and stops where their consistency levels, or transactions, do not bear the cutover. */
+/**
+ * Samples the clients' requests twice, and stops the run if their consistency levels or lightweight transactions make
+ * the cutover unsafe.
+ */
 @Singleton
 final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency> {
 

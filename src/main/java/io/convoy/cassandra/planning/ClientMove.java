@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The clients' way from one datacenter to the other: one by one, or all at once where they use lightweight transactions. These are
- * decided by each datacenter for itself, so no client may begin in the new one while another is left in the old one.
+ * Creates the steps that move clients from one datacenter to another: one by one, or all at once if they use
+ * lightweight transactions. Each datacenter decides transactions on its own, so no such client may start in the new
+ * datacenter while another remains in the old one.
  */
 final class ClientMove {
 
@@ -38,7 +39,7 @@ final class ClientMove {
         if (!move.hasTransactions()) {
             return List.of(go(), proof);
         }
-        // The undos are paired so that a rollback runs the same sequence with the sides exchanged.
+        // The undo steps are paired so that a rollback runs the same sequence with source and target swapped.
         return List.of(
                 compareBeforeStop(),
                 stop(),

@@ -10,14 +10,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps that check where the clients send their requests. */
+/** Creates the steps that check to which datacenter clients send their requests. */
 final class ClientSteps {
 
     private static final Duration LIMIT = Duration.ofDays(1);
 
     private ClientSteps() {}
 
-    /** Comes when the new nodes admit logins, before the first user keyspace of a batch is replicated; empty if it has none. */
+    /**
+     * Returns the check that no client uses the new datacenter yet. It runs once the new nodes accept logins, before
+     * the batch's first user keyspace is replicated. Returns empty if the batch has no such keyspace.
+     */
     static Optional<StepDraft> checkEmpty(DatacenterMigration move, boolean isFirstBatch, String phase) {
         List<KeyspaceMove> userKeyspaces = move.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystem())
@@ -42,12 +45,15 @@ final class ClientSteps {
                 .notUndone("This step changes nothing."));
     }
 
-    /** Every client has stopped. The applications are down meanwhile, so the inventory's quiet time does not apply. */
+    /**
+     * Returns the proof that every client has stopped. The applications are down meanwhile, so the inventory's quiet
+     * period does not apply.
+     */
     static StepDraft proveStandstill(String source, String why) {
         return prove("prove-standstill-", new ProveNoClients(source, CutoverPhase.APART), why);
     }
 
-    /** Every client has moved. */
+    /** Returns the proof that every client has left the source datacenter. */
     static StepDraft proveMoved(DatacenterMigration move) {
         return prove(
                 "prove-no-clients-",
@@ -56,13 +62,16 @@ final class ClientSteps {
                         + " client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn.");
     }
 
-    /** No client was sent to a datacenter that replaces none, so the quiet time does not apply to it. */
+    /**
+     * Returns the step that proves that a datacenter has no clients. The inventory's quiet period applies only if the
+     * migration replaces a datacenter, because otherwise no client was moved.
+     */
     static ProveNoClients noClientsOn(String datacenter, DatacenterMigration move) {
         Duration quiet = move.clientsQuiet().filter(ignored -> move.replaces()).orElse(CutoverPhase.APART);
         return new ProveNoClients(datacenter, quiet, Optional.of(true));
     }
 
-    /** An undo has the time limit of its step, which must then outlast the quiet time. */
+    /** Extends a step's time limit so that it covers the quiet period of its undo, which has the same limit. */
     static Duration limitWithQuietTime(Duration limit, DatacenterMigration move) {
         return limit.plus(
                 move.clientsQuiet().map(quiet -> quiet.multipliedBy(4)).orElse(Duration.ZERO));

@@ -5,11 +5,14 @@ import io.convoy.inventory.model.Environment;
 import io.smallrye.config.ConfigMapping;
 import java.util.Map;
 
-/** How much of the data of a migrated cluster an installation wants to have compared. */
+/** The settings for how much of a migrated cluster's data is compared with its source. */
 @ConfigMapping(prefix = "convoy.cassandra.comparison")
 interface ComparisonSettings {
 
-    /** Percent of each keyspace, by environment; all where it is not named. */
+    /**
+     * The percentage of each keyspace that is compared, by environment. Environments that are not listed are compared
+     * in full.
+     */
     Map<Environment, Integer> percent();
 
     default PlanningPolicy added(PlanningPolicy policy) {

@@ -15,12 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The clients go over, it is proved that they have, and at last somebody says that there is no way back. */
+/**
+ * Creates the steps of the cutover: the clients move, Convoy proves that they have, and an operator finally confirms
+ * the point of no return.
+ */
 final class CutoverPhase {
 
     static final String PHASE = "cutover";
 
-    /** Between two looks at the request counters. */
+    /** The time between two samples of the request counters. */
     static final Duration APART = Duration.ofSeconds(10);
 
     static final Duration PEOPLE = Duration.ofMinutes(15);
@@ -112,7 +115,11 @@ final class CutoverPhase {
                 .notUndone("This step changes nothing.");
     }
 
-    /** @param leaving the datacenters that go, at least one */
+    /**
+     * Returns the step at which an operator gives up the rollback.
+     *
+     * @param leavingDatacenters the datacenters that will be removed; at least one
+     */
     static StepDraft pointOfNoReturn(List<String> leaving) {
         String sources = String.join(" and ", leaving);
         boolean one = leaving.size() == 1;

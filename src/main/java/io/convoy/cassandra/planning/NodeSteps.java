@@ -5,27 +5,30 @@ import io.convoy.plan.model.StepDraft;
 import java.util.List;
 import java.util.Optional;
 
-/** What whoever runs the nodes does for a plan, phase by phase. */
+/** Supplies the steps of a plan that depend on what runs the nodes: a provisioner or a platform such as Kubernetes. */
 interface NodeSteps {
 
-    /** After the first look at the cluster, before anything of it changes. */
+    /** Returns the steps that run after the first preflight check and before the cluster is changed. */
     List<StepDraft> prepare();
 
-    /** The nodes of this move's new datacenter come up. */
+    /** Returns the steps that start the nodes of the migration's new datacenter. */
     List<StepDraft> start(DatacenterMigration move);
 
-    /** Somebody can log in to the new datacenter, and nothing has been copied to it. */
+    /** Returns the steps that run after the new datacenter has joined and before any data is copied to it. */
     List<StepDraft> open(DatacenterMigration move);
 
-    /** The data is copied in another way than Convoy's own. */
+    /** Returns the steps that copy the data in place of Convoy's own rebuild, or empty to use that rebuild. */
     Optional<List<StepDraft>> fill(DatacenterMigration move);
 
-    /** After the point of no return, before the first keyspace gives up an old datacenter. */
+    /**
+     * Returns the steps that run after the point of no return and before the first keyspace is removed from an old
+     * datacenter.
+     */
     List<StepDraft> detach();
 
-    /** The nodes of this move's old datacenter, which have left the ring, go with their data. */
+    /** Returns the steps that delete the old datacenter's nodes and their data after they have left the ring. */
     List<StepDraft> retire(DatacenterMigration move);
 
-    /** Only the new nodes are left. */
+    /** Returns the steps that run when only the new nodes are left. */
     List<StepDraft> aftercare();
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a plan relies on. Tables are no facts: customers' jobs make and drop them all day. Whatever a cluster in use changes by
- * itself is left out or rounded.
+ * Collects the facts about a cluster that a plan relies on. Tables are not included, because customers' jobs create and
+ * drop them constantly. Values that change in normal operation are left out or rounded.
  */
 public final class PlanFacts {
 
@@ -61,18 +61,18 @@ public final class PlanFacts {
         return List.copyOf(facts);
     }
 
-    /** Whether the plan was made from a cluster that answered. */
+    /** Returns whether the plan was made from an observed cluster rather than from the inventory alone. */
     public static boolean haveSeenTheCluster(List<Fact> facts) {
         return facts.stream()
                 .anyMatch(fact -> fact.name().equals("observed") && fact.value().equals("yes"));
     }
 
-    /** Datacenter and rack of each node that was seen, by its address. */
+    /** Returns the datacenter and rack of each observed node, by address. */
     public static Map<String, String> nodes(List<Fact> facts) {
         return named(facts, NODE, "");
     }
 
-    /** How each keyspace that was seen is replicated. */
+    /** Returns the replication of each observed keyspace, by name. */
     public static Map<String, String> replications(List<Fact> facts) {
         return named(facts, KEYSPACE, REPLICATION);
     }

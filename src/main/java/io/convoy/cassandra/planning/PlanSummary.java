@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A plan in a few sentences. */
+/** Writes the short summary at the top of a plan that adds datacenters. */
 final class PlanSummary {
 
     private PlanSummary() {}

@@ -6,15 +6,18 @@ import io.convoy.cassandra.preflight.WorkRates;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** What an installation decides for all plans of Cassandra clusters. */
+/** The settings of the superuser that Convoy uses in all plans for Cassandra clusters. */
 @ConfigMapping(prefix = "convoy.cassandra.superuser")
 interface PlanningSettings {
 
-    /** The role that Convoy makes for itself on each cluster. */
+    /** The name of the role that Convoy creates for itself on each cluster. */
     @WithDefault("convoy_admin")
     String role();
 
-    /** Where that role's password is to be found: {@code env:NAME}, {@code file:/path} or {@code kubernetes:namespace/name}. */
+    /**
+     * The secret reference to the role's password: {@code env:NAME}, {@code file:/path} or {@code
+     * kubernetes:namespace/name}.
+     */
     @WithDefault("env:CONVOY_CASSANDRA_PASSWORD")
     String password();
 

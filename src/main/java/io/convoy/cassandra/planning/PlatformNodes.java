@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Nodes that a platform starts and stops. It does not let them leave the ring before, so a rollback removes them afterwards. */
+/**
+ * Supplies the steps for nodes that a platform such as Kubernetes starts and stops. The platform stops nodes without
+ * decommissioning them, so a rollback removes them from the ring afterwards.
+ */
 final class PlatformNodes implements NodeSteps {
 
     private final ClusterMigration all;
@@ -36,7 +39,9 @@ final class PlatformNodes implements NodeSteps {
         this.platform = platform;
     }
 
-    /** What the platform reports, and where it does not know the cluster as it is. */
+    /**
+     * Returns the platform's findings, and a blocker for each datacenter in the ring that the platform does not know.
+     */
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>(platform.findings());
         move.presentDatacenters().stream()
@@ -58,7 +63,7 @@ final class PlatformNodes implements NodeSteps {
         return platform.prepare();
     }
 
-    /** All datacenters come up together, with the first one. */
+    /** Returns the start steps for the first migration only, because all new datacenters start together. */
     @Override
     public List<StepDraft> start(DatacenterMigration each) {
         if (!isFirst(each)) {
@@ -89,7 +94,7 @@ final class PlatformNodes implements NodeSteps {
         return platform.detach();
     }
 
-    /** All go together, with the last one. */
+    /** Returns the retirement steps for the last migration only, because all old datacenters are deleted together. */
     @Override
     public List<StepDraft> retire(DatacenterMigration each) {
         DatacenterMigration last = all.moves().get(all.moves().size() - 1);
@@ -108,7 +113,10 @@ final class PlatformNodes implements NodeSteps {
                         each.targetName(), each.source(), sibling(each), replicas(each), pace.rebuild(each))));
     }
 
-    /** A plain rebuild takes all keyspaces from one datacenter, and a keyspace that comes first is among them again. */
+    /**
+     * Returns the first new datacenter if it can be the source for this one. It must have every keyspace, because a
+     * plain rebuild takes all keyspaces from one datacenter, including those of an earlier batch.
+     */
     private Optional<String> sibling(DatacenterMigration each) {
         String first = move.targetName();
         boolean hasAll = keyspaces(each)

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Looks at the cluster once more; a blocker stops the run until it is gone. */
+/**
+ * Observes the cluster and repeats the preflight checks during a run. A blocking finding stops the run until it is
+ * resolved.
+ */
 @Singleton
 final class PreflightHandler implements StatelessHandler<Preflight> {
 
@@ -48,7 +51,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
         if (!blockers.isEmpty()) {
             return new Outcome.Blocked(blockers, LOOK_AGAIN);
         }
-        // Nobody logs in to the new nodes before they have a replica of system_auth, neither clients nor Convoy.
+        // The new nodes are skipped: neither clients nor Convoy can log in to them before they have a replica of
+        // system_auth.
         boolean countedTwice = topology.members().stream()
                 .filter(member -> !all.first().newDatacenters().contains(member.datacenter()))
                 .allMatch(member -> topology.habits().lately().containsKey(member.address()));

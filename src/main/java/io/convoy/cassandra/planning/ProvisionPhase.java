@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The new datacenter's nodes join, empty and with no keyspace of their own. */
+/** Creates the steps in which the nodes of the new datacenter join the ring, still without data or replicas. */
 final class ProvisionPhase {
 
     static final String PHASE = "provision";
@@ -26,7 +26,11 @@ final class ProvisionPhase {
         this.pace = policy.pace();
     }
 
-    /** @param start how whoever runs the nodes starts them */
+    /**
+     * Returns the steps of this phase.
+     *
+     * @param startSteps the steps with which the provisioner or platform starts the nodes
+     */
     List<StepDraft> steps(List<StepDraft> start) {
         List<StepDraft> steps = new ArrayList<>(start);
         steps.add(move.isOperated() ? stays(join()) : leaves(join()));

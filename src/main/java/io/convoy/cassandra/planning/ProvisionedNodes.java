@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nodes that the provisioner starts and stops. */
+/** Supplies the steps for nodes that the provisioner starts and deletes. */
 final class ProvisionedNodes implements NodeSteps {
 
     private static final String SOFTWARE = "cassandra";

@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The new datacenter is filled while no table can be dropped, and then compared with the old one. */
+/** Creates the steps that fill the new datacenter under a schema freeze and then compare it with the old one. */
 final class RebuildPhase {
 
     private static final Duration FREEZE = Duration.ofMinutes(1);
-    /** Open permits may last hours, and are waited for. */
+    /** The time limit of the freeze step, which waits for open permits. These may last for hours. */
     private static final Duration LONGEST_PERMIT = Duration.ofHours(6);
 
     private final DatacenterMigration move;
@@ -127,7 +127,9 @@ final class RebuildPhase {
                 .within(ClientSteps.limitWithQuietTime(StepDraft.limit(pace.comparison(move)), move));
     }
 
-    /** system_auth is complete already: its repair could not wait. */
+    /**
+     * Returns the keyspaces to rebuild. This excludes system_auth, which was repaired earlier because logins need it.
+     */
     private List<String> rebuiltKeyspaces() {
         return move.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystemAuth())

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Keyspace by keyspace, writes begin to reach the new datacenter. */
+/**
+ * Creates the steps that add the new datacenter to the replication of each keyspace, so that writes begin to reach it.
+ */
 final class ReplicationPhase {
 
     private static final String PHASE = "replication";
@@ -26,7 +28,10 @@ final class ReplicationPhase {
         this.pace = policy.pace();
     }
 
-    /** The first batch of a move finds the new datacenter without user keyspaces, and checks its settings. */
+    /**
+     * Returns the steps for one batch of keyspaces. The first batch also checks the settings of the new datacenter,
+     * which has no user keyspaces yet.
+     */
     List<StepDraft> steps(boolean isFirstBatch) {
         List<KeyspaceMove> pending = move.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSpread())
@@ -76,7 +81,7 @@ final class ReplicationPhase {
                         "Back to " + keyspace.settled() + "; the copies on the new nodes are deleted with them.");
     }
 
-    /** In each new datacenter. */
+    /** Returns the replication with one replica in each new datacenter. */
     private Replication withOneReplica(Replication settled) {
         Replication replication = settled;
         for (String datacenter : move.newDatacenters()) {

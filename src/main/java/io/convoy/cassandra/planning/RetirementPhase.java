@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The old datacenter leaves, in the only order that system_auth allows. */
+/** Creates the steps that remove the old datacenter, in the only order that Cassandra's rules for system_auth allow. */
 final class RetirementPhase {
 
     static final String PHASE = "retirement";
@@ -27,7 +27,11 @@ final class RetirementPhase {
         this.pace = policy.pace();
     }
 
-    /** @param retire how whoever runs the nodes lets them go */
+    /**
+     * Returns the steps of this phase.
+     *
+     * @param retirementSteps the steps with which the provisioner or platform deletes the nodes
+     */
     List<StepDraft> steps(List<StepDraft> retire) {
         Optional<KeyspaceMove> auth =
                 move.keyspaces().stream().filter(KeyspaceMove::isSystemAuth).findFirst();

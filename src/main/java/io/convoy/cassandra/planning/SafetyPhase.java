@@ -19,7 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What must hold before the first new node starts. */
+/**
+ * Drafts the steps that prepare a Cassandra cluster before the first new node starts: pausing Reaper, the preflight
+ * check, Convoy's superuser, the SSTable check and per-datacenter replication.
+ */
 final class SafetyPhase {
 
     static final Duration LOOK = Duration.ofSeconds(10);
@@ -35,7 +38,11 @@ final class SafetyPhase {
         this.policy = policy;
     }
 
-    /** @param prepare what whoever runs the nodes does after the first look */
+    /**
+     * Returns the steps of this phase in execution order.
+     *
+     * @param preparationSteps the steps of the platform that runs the nodes; they follow the preflight check
+     */
     List<StepDraft> steps(List<StepDraft> prepare) {
         List<StepDraft> steps = new ArrayList<>();
         if (hasReaper(move)) {

@@ -8,14 +8,19 @@ import io.convoy.plan.model.CassandraStep.VerifySettings;
 import io.convoy.plan.model.StepDraft;
 import java.util.List;
 
-/** The steps that read the new nodes' configuration instead of trusting their orders. */
+/**
+ * Drafts the steps that verify the actual configuration of the new nodes, because a provisioner may not have applied
+ * the ordered settings.
+ */
 final class SettingsSteps {
 
     private static final String READ_ONLY = "This step changes nothing.";
 
     private SettingsSteps() {}
 
-    /** Comes directly after the join, before the new nodes get any keyspace. */
+    /**
+     * Returns the checks that run directly after the new nodes have joined, before any keyspace is replicated to them.
+     */
     static List<StepDraft> afterJoin(DatacenterMigration move) {
         String target = move.targetName();
         StepDraft settings = move.sourceSettings().requiresLogin()
@@ -43,7 +48,10 @@ final class SettingsSteps {
         return List.of(settings, ownership);
     }
 
-    /** Comes when the new nodes admit logins, before any other keyspace is replicated to them. */
+    /**
+     * Returns the checks that run once the new nodes accept logins, before any keyspace other than system_auth is
+     * replicated to them.
+     */
     static List<StepDraft> afterRoles(DatacenterMigration move, String phase) {
         return move.sourceSettings().requiresLogin() ? List.of(verifyAll(move, phase)) : List.of();
     }

@@ -1,4 +1,6 @@
-/** Looks at a Cassandra cluster and writes its change plan. Its door is {@link AddDatacenterPlanner}. */
+/**
+ * Reads the state of a Cassandra cluster and builds its change plan. The entry point is {@link AddDatacenterPlanner}.
+ */
 @NullMarked
 package io.convoy.cassandra.planning;
 

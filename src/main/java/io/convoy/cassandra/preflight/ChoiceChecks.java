@@ -15,7 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Whether nodes with the inventory's {@code target.version} and {@code target.settings} can start, join and be reached. */
+/**
+ * Checks that nodes with the inventory's {@code target.version} and {@code target.settings} can start, join the ring
+ * and be reached.
+ */
 final class ChoiceChecks {
 
     static final List<PreflightCheck> ALL = List.of(
@@ -31,7 +34,7 @@ final class ChoiceChecks {
     private static final String INTERNODE_TLS = "server_encryption_options.internode_encryption";
     private static final Pattern PATCH = Pattern.compile("\\d+\\.\\d+\\.(\\d{1,6}).*");
 
-    /** Why each of these keys cannot differ from the source. */
+    /** The settings that must be the same as on the source nodes, each with the reason. */
     private static final Map<String, String> FIXED = Map.of(
             "cluster_name", "A node with another cluster name cannot join the ring.",
             "partitioner", "A node with another partitioner cannot join the ring.",
@@ -40,7 +43,10 @@ final class ChoiceChecks {
             "storage_compatibility_mode",
                     "Cassandra changes this mode in steps, by rolling restarts of the whole cluster.");
 
-    /** With these on, Cassandra refuses to start without authentication. The values turn them off. */
+    /**
+     * The authorizer settings, each with the value that turns it off. Cassandra refuses to start if an authorizer is on
+     * while authentication is off.
+     */
     private static final Map<String, String> NEED_A_LOGIN = new TreeMap<>(Map.of(
             "authorizer", "AllowAllAuthorizer",
             "network_authorizer", "AllowAllNetworkAuthorizer",
@@ -78,7 +84,10 @@ final class ChoiceChecks {
                 : Stream.empty();
     }
 
-    /** Any version but the source's or the chosen one is a blocker of its own. */
+    /**
+     * Warns of new nodes that do not run the ordered version. A version that is neither the source's nor the ordered
+     * one is reported as a blocker by {@link SoftwareChecks}.
+     */
     private static Stream<Finding> runningVersions(DatacenterMigration move) {
         return Provisioning.of(move.cluster()).version().stream()
                 .flatMap(chosen -> move.members(move.targetName()).stream()
@@ -231,7 +240,10 @@ final class ChoiceChecks {
                         "Choose a larger segment or a smaller max_mutation_size."));
     }
 
-    /** A choice switches off the check that would otherwise stop the run, so the reviewer has to see it. */
+    /**
+     * Warns of each critical setting that the inventory deliberately changes. Choosing a value disables the check that
+     * would otherwise stop the run, so the reviewer must see it.
+     */
     private static Stream<Finding> deliberateDifferences(DatacenterMigration move) {
         EffectiveSettings source = move.sourceSettings();
         Map<String, String> chosen = new TargetSettings(move).chosen();

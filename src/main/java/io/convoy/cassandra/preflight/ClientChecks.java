@@ -12,8 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether clients work in a way that a second datacenter breaks. How often they do so stands in blockers only: a plan that can be
- * approved stays the same while its clients work.
+ * Checks whether clients use consistency levels or transactions that a second datacenter would break.
+ *
+ * <p>Request rates appear only in blockers, so that a plan that can be approved does not change while the clients keep
+ * working.
  */
 public final class ClientChecks {
 
@@ -40,9 +42,10 @@ public final class ClientChecks {
     }
 
     /**
-     * The levels that count replicas of every datacenter, each with the nodes where it is used.
+     * Returns a finding for each consistency level in use that counts replicas in all datacenters. Each finding lists
+     * the nodes that see the level.
      *
-     * @param local the datacenter that the clients belong to
+     * @param localDatacenter the datacenter that the clients belong to
      */
     public static Stream<Finding> crossing(ClientHabits habits, String local) {
         return Arrays.stream(CrossingLevel.values())
@@ -61,7 +64,10 @@ public final class ClientChecks {
                 : PreflightCheck.warning("clients", message, remedy);
     }
 
-    /** Two samples miss a periodic job. The counters since a node's start do not, but they also remember a client that was corrected. */
+    /**
+     * Warns of blocking levels that were used since a node started but appear in no recent sample. Two samples can miss
+     * a periodic job. The cumulative counters catch it, but they also include clients that have since been corrected.
+     */
     private static Stream<Finding> earlierLevels(DatacenterMigration move, Topology topology) {
         ClientHabits habits = topology.habits();
         return Arrays.stream(CrossingLevel.values())

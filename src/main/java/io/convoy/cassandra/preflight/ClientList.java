@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists a cluster's clients with their drivers and risks, so that their owners can prepare. It leaves out addresses and counts, which
- * change while the clients stay the same.
+ * Reports each client of a cluster with its driver and its risks, so that the client's owner can prepare.
+ *
+ * <p>The findings omit addresses and connection counts, which change even when the set of clients does not.
  */
 final class ClientList {
 

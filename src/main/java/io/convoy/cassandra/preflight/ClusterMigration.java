@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that one plan moves: the new datacenters join, are filled one after the other in the order of the target, and those that
- * they replace go together.
+ * All datacenter migrations of one Cassandra change plan. The new datacenters join and are then rebuilt one at a time,
+ * in the order of the inventory's target. The datacenters that they replace are removed together.
  *
- * @param moves each as the ring is now; at least one
+ * @param datacenterMigrations one migration for each new datacenter, each based on the current ring; never empty
  */
 public record ClusterMigration(List<DatacenterMigration> moves) {
 
@@ -23,12 +23,16 @@ public record ClusterMigration(List<DatacenterMigration> moves) {
         moves = List.copyOf(moves);
     }
 
-    /** Reads the moves from the cluster's target; refuses one that this strategy cannot reach. */
+    /**
+     * Derives the migrations from the cluster's target in the inventory.
+     *
+     * @throws Refusal if this strategy cannot reach the target
+     */
     public static ClusterMigration of(Cluster cluster, Optional<Topology> observed) {
         return of(cluster, observed, Optional.empty());
     }
 
-    /** The same of a cluster that could not be looked at. */
+    /** Derives the migrations from the inventory alone, for a cluster whose state could not be read. */
     public static ClusterMigration unobserved(Cluster cluster, Optional<String> why) {
         return of(cluster, Optional.empty(), why);
     }
@@ -70,12 +74,12 @@ public record ClusterMigration(List<DatacenterMigration> moves) {
                 List.of(Problem.at(pointer, because)));
     }
 
-    /** Speaks for all of them in what they have in common: the cluster, and the ring as it is now. */
+    /** Returns the first migration. Callers use it for what all migrations share: the cluster and the current ring. */
     public DatacenterMigration first() {
         return moves.get(0);
     }
 
-    /** Those after which an old datacenter goes. */
+    /** Returns the migrations that end with the removal of an old datacenter. */
     public List<DatacenterMigration> replacing() {
         return moves.stream().filter(DatacenterMigration::replaces).toList();
     }

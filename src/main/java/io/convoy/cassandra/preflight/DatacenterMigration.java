@@ -25,12 +25,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a plan is made for: one datacenter comes in beside {@code source} and, where it replaces it, {@code source} goes.
- * Everything that it hands out, the observed ring included, is in an order that does not depend on who was seen first.
+ * The input for planning one new Cassandra datacenter. The datacenter is added next to {@code source}; if it replaces
+ * the source, the source is removed afterwards.
  *
- * @param observed the running cluster, read once; empty where nobody could look at it
- * @param unseen why nobody could, as far as that is known
- * @param only these keyspaces are meant; all where it is empty
+ * <p>All results, including the observed ring, are sorted, so they do not depend on which node answered first.
+ *
+ * @param observedTopology the state of the running cluster, read once; empty if it could not be read
+ * @param observationFailure the reason why the cluster could not be read, if known
+ * @param keyspaceFilter the keyspaces to which this migration is restricted; empty means all keyspaces
  */
 public record DatacenterMigration(
         CassandraCluster cluster,
@@ -46,7 +48,7 @@ public record DatacenterMigration(
         observed = observed.map(DatacenterMigration::sorted);
     }
 
-    /** The same move in a ring that has changed meanwhile. */
+    /** Returns the same migration based on another state of the ring. */
     public DatacenterMigration in(Optional<Topology> ring) {
         return new DatacenterMigration(cluster, planned, source, ring, unseen, only);
     }
@@ -63,7 +65,7 @@ public record DatacenterMigration(
         return planned.replaces().isPresent();
     }
 
-    /** What the owners want of a keyspace. */
+    /** Returns the inventory's preferences for a keyspace ({@code target.keyspaces}), if it has any. */
     public Optional<KeyspaceWish> wish(String keyspace) {
         return wishes().stream().filter(wish -> wish.name().equals(keyspace)).findFirst();
     }
@@ -73,8 +75,9 @@ public record DatacenterMigration(
     }
 
     /**
-     * The same move in the parts in which keyspaces are copied, one after the other: Cassandra's own with those that the owners want
-     * first, then the others.
+     * Splits this migration into the batches in which its keyspaces are copied. The first batch holds the system
+     * keyspaces and those that the inventory marks as {@code first}; the second holds the rest. If none is marked,
+     * there is one batch.
      */
     public List<DatacenterMigration> batches() {
         Map<Boolean, Set<String>> names = keyspaces().stream()
@@ -95,49 +98,57 @@ public record DatacenterMigration(
         return new DatacenterMigration(cluster, planned, source, observed, unseen, Optional.of(keyspaces));
     }
 
-    /** How much each of the source's nodes may send in a second, where the owners have said so. */
+    /** Returns the number of bytes that each source node may stream per second, if the inventory sets a limit. */
     public Optional<ByteSize> throttle() {
         return cluster.target().flatMap(target -> target.throttle());
     }
 
-    /** Whether k8ssandra-operator runs the new datacenter. */
+    /** Returns whether k8ssandra-operator manages the new datacenter. */
     public boolean isOperated() {
         return cluster.movesToKubernetes();
     }
 
-    /** Whether clients may use lightweight transactions: each datacenter decides these by itself, so all clients move at once. */
+    /**
+     * Returns whether clients use lightweight transactions that the inventory does not waive. Each datacenter decides
+     * such transactions independently, so all clients must then switch at once.
+     */
     public boolean hasTransactions() {
         return observed.stream()
                 .flatMap(topology -> topology.habits().transactionKeyspaces().stream())
                 .anyMatch(keyspace -> !isWaived("transactions:" + keyspace));
     }
 
-    /** Whether the inventory waives this name, for example {@code transactions:locks}. */
+    /** Returns whether the inventory has a waiver with this name, for example {@code transactions:locks}. */
     boolean isWaived(String name) {
         return cluster.target()
                 .filter(target -> target.waivers().containsKey(name))
                 .isPresent();
     }
 
-    /** How long a datacenter must be without requests before it is given up, if the inventory says so. */
+    /**
+     * Returns how long a datacenter must receive no client requests before it is retired, if the inventory sets that
+     * period.
+     */
     public Optional<Duration> clientsQuiet() {
         return cluster.target().flatMap(target -> target.clients().quiet());
     }
 
-    /** The ring's members in one datacenter, rack by rack; none where nobody could look. */
+    /**
+     * Returns the ring members of one datacenter, sorted by rack. The list is empty if the cluster could not be read.
+     */
     public List<Member> members(String datacenter) {
         return members()
                 .filter(member -> member.datacenter().equals(datacenter))
                 .toList();
     }
 
-    /** The settings that most nodes of the source have. */
+    /** Returns the settings that most source nodes have. */
     public EffectiveSettings sourceSettings() {
         return observed.map(topology -> topology.configuration().commonSettings(members(source)))
                 .orElse(EffectiveSettings.UNKNOWN);
     }
 
-    /** Whether the source enforces {@code ACCESS TO DATACENTERS}. */
+    /** Returns whether the source nodes enforce {@code ACCESS TO DATACENTERS} for roles. */
     public boolean hasDatacenterLimits() {
         return sourceSettings().has("network_authorizer", "CassandraNetworkAuthorizer");
     }
@@ -146,7 +157,7 @@ public record DatacenterMigration(
         return observed.stream().flatMap(topology -> topology.members().stream());
     }
 
-    /** All moves of the same plan, this one among them, on the ring that this one sees. */
+    /** Returns all datacenter migrations of the plan, including this one, based on the same ring as this one. */
     public List<DatacenterMigration> together() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
@@ -158,7 +169,7 @@ public record DatacenterMigration(
         return planned.replaces().orElseGet(() -> cluster.datacenters().get(0).name());
     }
 
-    /** Those that the plan brings in. */
+    /** Returns the names of the datacenters that the plan adds. */
     public List<String> newDatacenters() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
@@ -166,7 +177,7 @@ public record DatacenterMigration(
                 .toList();
     }
 
-    /** The datacenters that are there without the new ones. */
+    /** Returns the sorted names of the cluster's datacenters, excluding those that the plan adds. */
     public List<String> presentDatacenters() {
         Stream<String> seen = observed.isPresent()
                 ? members().map(Member::datacenter)
@@ -177,14 +188,17 @@ public record DatacenterMigration(
                 .toList();
     }
 
-    /** All datacenters while the old ones and the new ones are there. */
+    /** Returns the sorted names of both the existing and the new datacenters. */
     public List<String> allDatacenters() {
         TreeSet<String> all = new TreeSet<>(presentDatacenters());
         all.addAll(newDatacenters());
         return List.copyOf(all);
     }
 
-    /** The source's nodes: the ring's members under the inventory's names for them, or the inventory's where nobody looked. */
+    /**
+     * Returns the nodes of the source datacenter: the ring members with their inventory names, or the inventory's nodes
+     * if the cluster could not be read.
+     */
     public List<PlannedNode> sourceNodes() {
         if (observed.isEmpty()) {
             return inventoryNodes(source).toList();
@@ -200,7 +214,7 @@ public record DatacenterMigration(
         return nodes(target()).toList();
     }
 
-    /** Every keyspace with a replica in the source, in the order in which they are moved. */
+    /** Returns every keyspace that has a replica in the source datacenter, in migration order. */
     public List<KeyspaceMove> keyspaces() {
         return observed.stream()
                 .flatMap(topology -> topology.keyspaces().stream())
@@ -221,7 +235,10 @@ public record DatacenterMigration(
                 .toList();
     }
 
-    /** Those that both datacenters must agree about; into system_distributed and system_traces every repair writes. */
+    /**
+     * Returns the keyspaces whose data must match in both datacenters. The system keyspaces other than system_auth are
+     * excluded, because every repair writes to system_distributed and system_traces.
+     */
     public List<String> comparedKeyspaces() {
         return keyspaces().stream()
                 .filter(keyspace -> keyspace.isSystemAuth() || !keyspace.isSystem())
@@ -229,12 +246,18 @@ public record DatacenterMigration(
                 .toList();
     }
 
-    /** The source's data, rounded up to a power of two; nothing where neither the ring nor the inventory knows. */
+    /**
+     * Estimates the size of the source datacenter's data, rounded up to a power of two. The result is zero if neither
+     * the ring nor the inventory gives a size.
+     */
     public ByteSize data() {
         return new ByteSize(observed.isPresent() ? (long) (observedBytes() * share()) : inventoryBytes()).roundedUp();
     }
 
-    /** Of the source's data, which is known keyspace by keyspace for some nodes at least. */
+    /**
+     * Returns the fraction of the source's data that lies in the keyspaces of this migration. It is based on keyspace
+     * sizes, which may be known for only some nodes.
+     */
     private double share() {
         Map<String, ByteSize> data = observed.map(Topology::data).orElse(Map.of());
         double all = data.values().stream().mapToLong(ByteSize::bytes).sum();

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether every keyspace can be replicated to the new datacenter as it stands. */
+/** Checks that every keyspace can be replicated to the new datacenter with its current definition. */
 final class KeyspaceChecks {
 
     private static final int TABLES_NAMED = 5;
@@ -62,7 +62,10 @@ final class KeyspaceChecks {
                                 + " accept this by approving the plan."));
     }
 
-    /** What a rebuild streams into such a table is written to the commit log, and so captured a second time. */
+    /**
+     * Warns of tables with change data capture (CDC). Rows that a rebuild streams into such a table pass through the
+     * commit log, so they are captured a second time.
+     */
     private static Stream<Finding> captured(DatacenterMigration move, Topology topology) {
         return topology.keyspaces().stream().flatMap(keyspace -> named(keyspace, Keyspace.Table::captured).stream()
                 .map(tables -> PreflightCheck.warning(
@@ -89,7 +92,10 @@ final class KeyspaceChecks {
                                 + " from its replication, unless its nodes hold the data."));
     }
 
-    /** Cassandra refuses every ALTER KEYSPACE that names a datacenter without nodes, even with no replicas. */
+    /**
+     * Blocks keyspaces whose replication names a datacenter without nodes. Cassandra refuses every ALTER KEYSPACE that
+     * names such a datacenter, even with zero replicas.
+     */
     private static Stream<Finding> goneDatacenters(DatacenterMigration move, Topology topology) {
         return topology.keyspaces().stream()
                 .filter(keyspace -> keyspace.replication().isPerDatacenter())

@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One keyspace's way from the old datacenter to the new one.
+ * The replication settings that one keyspace passes through on its way from the source datacenter to the new one.
  *
- * @param found as the cluster has it today
- * @param settled counted per datacenter, before any node joins
- * @param spread in the new datacenter as well; what nobody can log in without, in all new ones at once
- * @param placementKept whether every row lies on the same nodes when settled as it was found
+ * @param currentReplication the replication that the cluster has now
+ * @param preparedReplication the replication with explicit factors per datacenter, set before any new node joins
+ * @param expandedReplication the replication that includes the new datacenter; system_auth and the keyspaces that
+ *     k8ssandra-operator manages expand to all new datacenters at once
+ * @param placementUnchanged whether the prepared replication keeps every row on the same nodes as the current one
  */
 public record KeyspaceMove(
         String name, Replication found, Replication settled, Replication spread, boolean placementKept, String source) {
@@ -27,7 +28,10 @@ public record KeyspaceMove(
     private static final List<String> FIRST = List.of(SYSTEM_AUTH, "system_distributed", "system_traces");
     private static final List<String> TOOLS = List.of("reaper", "reaper_db");
 
-    /** system_auth first, so that every new node can let clients in; then Cassandra's own, its tools', the users'. */
+    /**
+     * The order in which keyspaces are migrated: system_auth first, so that every new node can authenticate clients,
+     * then the other system keyspaces, the keyspaces of tools, and the user keyspaces.
+     */
     static final Comparator<KeyspaceMove> ORDER =
             Comparator.comparing((KeyspaceMove keyspace) -> rank(keyspace.name)).thenComparing(KeyspaceMove::name);
 
@@ -52,7 +56,10 @@ public record KeyspaceMove(
                 move.source());
     }
 
-    /** In the new datacenter; where it has some already, its source may be gone. */
+    /**
+     * Returns the replication factor for the new datacenter. An existing factor there is kept, because the source
+     * datacenter may already have been removed.
+     */
     private static int replicas(String name, Replication settled, DatacenterMigration move) {
         int there = settled.in(move.targetName());
         return there > 0
@@ -60,7 +67,9 @@ public record KeyspaceMove(
                 : Math.min(wanted(name, settled, move), move.target().nodeCount());
     }
 
-    /** As many as the owners say, or else as the source has. */
+    /**
+     * Returns the replication factor that the inventory requests for the new datacenter, or else the source's factor.
+     */
     private static int wanted(String name, Replication settled, DatacenterMigration move) {
         return settled.in(move.source()) == 0
                 ? 0
@@ -75,7 +84,7 @@ public record KeyspaceMove(
         return name.equals(SYSTEM_AUTH);
     }
 
-    /** Whether it is Cassandra's own and next to empty. */
+    /** Returns whether this is one of Cassandra's system keyspaces, which hold almost no data. */
     public boolean isSystem() {
         return name.startsWith("system_");
     }
@@ -84,12 +93,14 @@ public record KeyspaceMove(
         return found.equals(settled);
     }
 
-    /** Whether an earlier move of the same plan has brought it to the new datacenter. */
+    /**
+     * Returns whether an earlier migration of the same plan has already replicated the keyspace to the new datacenter.
+     */
     public boolean isSpread() {
         return found.equals(spread);
     }
 
-    /** Without the old datacenter. */
+    /** Returns the replication after the source datacenter has been removed. */
     public Replication moved() {
         return spread.without(source);
     }
@@ -119,8 +130,11 @@ public record KeyspaceMove(
     }
 
     /**
-     * SimpleStrategy takes the next nodes of the ring, NetworkTopologyStrategy the next racks. These are the same nodes where all
-     * are in one datacenter and either one replica or every node is asked for, or the racks make no difference.
+     * Returns whether switching from SimpleStrategy to NetworkTopologyStrategy keeps every row on the same nodes.
+     *
+     * <p>SimpleStrategy picks the next nodes on the ring, whereas NetworkTopologyStrategy picks the next racks. Both
+     * pick the same nodes if there is only one datacenter and either the factor is one, every node is a replica, or the
+     * racks make no difference.
      */
     private static boolean placementKept(Keyspace keyspace, DatacenterMigration move) {
         int factor = keyspace.replication().factors().getOrDefault(SIMPLE_FACTOR, 1);

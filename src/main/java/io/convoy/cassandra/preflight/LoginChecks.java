@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Whether Convoy can always log in, and whether a freeze binds everybody. */
+/** Checks that Convoy can log in throughout the migration and that a schema freeze applies to every client. */
 final class LoginChecks {
 
     private static final String DEFAULT_SUPERUSER = "cassandra";

@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How k8ssandra-operator replicates Cassandra's and its tools' keyspaces, whatever anybody else says: with three replicas in each datacenter
- * outside of its K8ssandraCluster, however many nodes there are, and with at most three in its own. It drops every datacenter that it was
- * not told of, and puts back what others change. So the plan makes it so before, and repairs it.
+ * Models how k8ssandra-operator replicates the system keyspaces and the keyspaces of its tools.
+ *
+ * <p>The operator sets three replicas in each datacenter outside its K8ssandraCluster, regardless of the node count,
+ * and at most three in its own. It removes every datacenter that it is not configured with and reverts changes made by
+ * others. The plan therefore applies this replication in advance and repairs the keyspaces.
  */
 public final class OperatorReplication {
 
@@ -17,12 +19,15 @@ public final class OperatorReplication {
 
     private OperatorReplication() {}
 
-    /** Whether the operator decides how this keyspace is replicated once the new datacenter is there. */
+    /** Returns whether k8ssandra-operator controls this keyspace's replication once the new datacenter exists. */
     public static boolean decides(String keyspace, DatacenterMigration move) {
         return move.isOperated() && Keyspace.isKeptByOperators(keyspace);
     }
 
-    /** Before the operator's own datacenter is there; empty where it does not decide. */
+    /**
+     * Returns the replication that k8ssandra-operator enforces for the existing datacenters, before its own is added.
+     * The result is empty if it does not manage the keyspace.
+     */
     static Optional<Replication> before(String keyspace, DatacenterMigration move) {
         if (!decides(keyspace, move)) {
             return Optional.empty();
@@ -32,7 +37,7 @@ public final class OperatorReplication {
         return Optional.of(Replication.perDatacenter(factors));
     }
 
-    /** In the operator's own datacenter. */
+    /** Returns the replication factor that k8ssandra-operator sets in the datacenter that it manages. */
     static int replicas(DatacenterMigration move) {
         return Math.min(REPLICAS, move.target().nodeCount());
     }

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the people who run Convoy have decided for all plans.
+ * The server-wide settings that apply to all Cassandra plans.
  *
- * @param superuser the role that Convoy makes for itself
- * @param password where that role's password is to be found
- * @param compared how many percent of each keyspace are compared, by environment; all where it is not named
+ * @param superuser the name of the role that Convoy creates for itself
+ * @param password the location of that role's password
+ * @param rates the rates from which step durations are estimated
+ * @param comparedPercentByEnvironment the percentage of each keyspace that is compared between datacenters; 100 for an
+ *     environment that is not listed
  */
 public record PlanningPolicy(
         String superuser, SecretReference password, WorkRates pace, Map<Environment, Integer> compared) {
@@ -21,12 +23,15 @@ public record PlanningPolicy(
         compared = Map.copyOf(compared);
     }
 
-    /** Everything is compared. */
+    /** Creates a policy that compares all data in every environment. */
     public PlanningPolicy(String superuser, SecretReference password, WorkRates pace) {
         this(superuser, password, pace, Map.of());
     }
 
-    /** How many percent of which keyspaces are compared; empty where all is. */
+    /**
+     * Returns the percentage to compare for each keyspace that is only sampled. The result is empty if all keyspaces
+     * are compared in full.
+     */
     public Optional<Map<String, Integer>> samples(DatacenterMigration move) {
         Map<String, Integer> samples = new TreeMap<>();
         int usual = compared.getOrDefault(move.cluster().environment(), 100);

@@ -4,7 +4,7 @@ import io.convoy.cassandra.ring.Topology;
 import io.convoy.plan.model.Finding;
 import java.util.stream.Stream;
 
-/** One question to a running cluster before it is moved. */
+/** One check of a running Cassandra cluster that is made before it is migrated. */
 @FunctionalInterface
 interface PreflightCheck {
 

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything that may stand in the way of a new datacenter, and what to do about it. */
+/** Runs all preflight checks for a new datacenter. Each finding names an obstacle or a risk, and its remedy. */
 public final class PreflightChecks {
 
     private final PlanningPolicy policy;
@@ -19,12 +19,15 @@ public final class PreflightChecks {
         this.checks = checks(policy);
     }
 
-    /** Judges a running cluster by what its target in the inventory asks for; the gravest findings come first. */
+    /** Checks a running cluster against its target in the inventory and returns the findings, most severe first. */
     public List<Finding> judge(Topology topology, Cluster cluster) {
         return judge(ClusterMigration.of(cluster, Optional.of(topology)));
     }
 
-    /** Judges all moves of a plan by what was seen of their cluster; the gravest findings come first. */
+    /**
+     * Checks all datacenter migrations of a plan against the observed cluster and returns the distinct findings, most
+     * severe first.
+     */
     public List<Finding> judge(ClusterMigration all) {
         return all.moves().stream()
                 .flatMap(move -> judge(move).stream())
@@ -33,7 +36,7 @@ public final class PreflightChecks {
                 .toList();
     }
 
-    /** The same of one move. */
+    /** Checks one datacenter migration and returns the findings, most severe first. */
     public List<Finding> judge(DatacenterMigration move) {
         List<Finding> findings = new ArrayList<>(move.observed()
                 .map(topology -> checks.stream()

@@ -10,17 +10,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The ring as one move of a plan leaves it to the next. Empty where nobody could look at the ring of today. */
+/**
+ * Predicts the topology that one datacenter migration leaves for the next one in the same plan. The results are empty
+ * if the current topology could not be read.
+ */
 public final class RingAhead {
 
     private RingAhead() {}
 
-    /** The new datacenter has replicas of every keyspace that the move is about. */
+    /** Returns the topology in which the new datacenter has replicas of every migrated keyspace. */
     public static Optional<Topology> filled(DatacenterMigration move) {
         return move.observed().map(ring -> ring.changed(ring.members(), replicated(ring, move, KeyspaceMove::spread)));
     }
 
-    /** The old datacenter is gone, and no keyspace names it. */
+    /**
+     * Returns the topology in which the source datacenter has been removed from the ring and from every keyspace's
+     * replication.
+     */
     public static Optional<Topology> left(DatacenterMigration move) {
         List<Member> staying = move.members()
                 .filter(member -> !member.datacenter().equals(move.source()))

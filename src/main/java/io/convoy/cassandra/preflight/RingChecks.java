@@ -17,7 +17,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether the ring is whole and at rest. */
+/**
+ * Checks that all nodes of the ring are up, in mode NORMAL, idle and in schema agreement, and that the ring matches the
+ * inventory.
+ */
 public final class RingChecks {
 
     static final List<PreflightCheck> ALL = List.of(
@@ -68,7 +71,10 @@ public final class RingChecks {
                                 + " write is lost."));
     }
 
-    /** Only JMX tells which nodes the failure detector has up. Without it, no node may be called down. */
+    /**
+     * Returns whether JMX failed on every node. Only JMX reports which nodes the failure detector considers up, so
+     * without it no node may be reported as down.
+     */
     private static boolean isJmxClosed(DatacenterMigration move, Topology topology) {
         return move.members()
                 .allMatch(member -> topology.configuration().jmxFailures().containsKey(member.address()));
@@ -122,7 +128,10 @@ public final class RingChecks {
                         + " schema."));
     }
 
-    /** Without the nodes that could not be asked: these are findings of their own. */
+    /**
+     * Returns the node addresses for each schema version. Unreachable nodes are omitted, because they get separate
+     * findings.
+     */
     public static Map<String, List<String>> heldVersions(Topology topology) {
         Map<String, List<String>> held = new TreeMap<>(topology.schemaVersions());
         held.remove(UNREACHABLE);
@@ -151,7 +160,10 @@ public final class RingChecks {
                                         + " slow each other down."));
     }
 
-    /** The step that pauses it waits until no node repairs any more, whoever has begun that. */
+    /**
+     * Returns whether the activity is a repair and the cluster has a Reaper. The step that pauses Reaper waits until no
+     * node is repairing, regardless of what started the repair.
+     */
     private static boolean reaperMayPause(DatacenterMigration move, String activity) {
         return activity.startsWith("repair")
                 && move.cluster().access().flatMap(Access::reaper).isPresent();

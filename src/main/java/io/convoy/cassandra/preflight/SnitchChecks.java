@@ -8,14 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether old and new nodes will all see the new ones in their planned datacenter and racks. */
+/**
+ * Checks that the snitches of both old and new nodes will place the new nodes in their planned datacenter and racks.
+ */
 final class SnitchChecks {
 
     static final PreflightCheck SOURCE = SnitchChecks::source;
 
     private static final String SUBJECT = "snitch";
 
-    /** Why a node with each of these would put the new nodes into the wrong datacenter. */
+    /** The snitches that would place the new nodes in the wrong datacenter, each with the reason. */
     private static final Map<String, String> UNUSABLE = Map.of(
             "SimpleSnitch", "ignores datacenters: the new nodes would count as nodes of the old datacenter.",
             "PropertyFileSnitch",
@@ -61,7 +63,7 @@ final class SnitchChecks {
                 SUBJECT, snitch + " takes datacenter and rack from its cloud, not from the inventory.", remedy);
     }
 
-    /** Why the new nodes cannot have this snitch. */
+    /** Returns the reason why the new nodes cannot use this snitch, or empty if they can. */
     static Optional<String> objectionToChoice(DatacenterMigration move, String snitch) {
         if (UNUSABLE.containsKey(snitch)) {
             return Optional.of(snitch + " " + UNUSABLE.get(snitch));

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether old and new nodes can form one cluster. */
+/**
+ * Checks that the old and new nodes can form one cluster: their snitch, partitioner, cluster name and Cassandra version
+ * must be compatible.
+ */
 final class SoftwareChecks {
 
     static final List<PreflightCheck> ALL = List.of(
@@ -33,7 +36,9 @@ final class SoftwareChecks {
                 "A partitioner cannot be changed in place. Move the data to a new cluster with dual writes."));
     }
 
-    /** Clusters whose owners wrote down what they believe are compared with what is. */
+    /**
+     * Compares the inventory's optional {@code cluster_name} and {@code partitioner} labels with the running cluster.
+     */
     private static Stream<Finding> labelsDiffer(DatacenterMigration move, Topology topology) {
         Map<String, String> actual =
                 Map.of("cluster_name", topology.clusterName(), "partitioner", topology.partitioner());
@@ -74,7 +79,10 @@ final class SoftwareChecks {
                                         .orElse(version + ", because old and new must be the same.")));
     }
 
-    /** First of all findings: whatever else is said of such a cluster does not matter. */
+    /**
+     * Blocks Cassandra versions that Convoy does not support. This check runs first, because other findings do not
+     * matter for such a cluster.
+     */
     static Stream<Finding> versionUnknown(DatacenterMigration move, Topology topology) {
         return move.members()
                 .map(Member::version)

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether the old nodes' settings are known and uniform enough to be handed on. */
+/** Checks that the settings of the source nodes are readable and uniform enough to be copied to the new nodes. */
 final class SourceSettingsChecks {
 
     static final List<PreflightCheck> ALL =
@@ -54,7 +54,7 @@ final class SourceSettingsChecks {
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        // A majority must not decide who has access, nor where nodes belong.
+        // The majority value is not safe enough for settings that control access or the placement of nodes.
         boolean blocks = key.endsWith("authenticator") || key.endsWith("authorizer") || key.equals(SettingKeys.SNITCH);
         return Optional.of(new Finding(
                 blocks ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,

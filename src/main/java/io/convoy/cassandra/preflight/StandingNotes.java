@@ -4,7 +4,10 @@ import io.convoy.plan.model.Finding;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What stays behind after every move. */
+/**
+ * Produces the informational findings that accompany a datacenter migration even if nothing is wrong: inherited
+ * settings, seeds, the remaining superuser and the client quiet period.
+ */
 final class StandingNotes {
 
     private StandingNotes() {}

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether the new nodes, as far as they are there already, are as empty and as large as they must be. */
+/**
+ * Checks the new datacenter: its addresses and racks must be usable, and nodes that have already joined must have no
+ * rebuild history and enough disk space.
+ */
 final class TargetChecks {
 
     static final List<PreflightCheck> ALL = List.of(
@@ -23,7 +26,10 @@ final class TargetChecks {
             TargetChecks::remembersRebuild,
             TargetChecks::diskTooSmall);
 
-    /** Streams land beside what compaction rewrites. */
+    /**
+     * The required free space as a multiple of a node's data. Compaction rewrites files while streamed ones are still
+     * arriving.
+     */
     private static final double ROOM_FOR_COMPACTION = 1.5;
 
     private TargetChecks() {}
@@ -91,7 +97,10 @@ final class TargetChecks {
         return nodes.stream().map(PlannedNode::rack).distinct().count();
     }
 
-    /** But for what k8ssandra-operator has copied itself: the plan clears that. */
+    /**
+     * Blocks new nodes that list ranges as already streamed. Keyspaces that k8ssandra-operator has rebuilt itself are
+     * exempt, because the plan clears their history.
+     */
     private static Stream<Finding> remembersRebuild(DatacenterMigration move, Topology topology) {
         return move.members(move.targetName()).stream()
                 .filter(member -> !member.rebuildMemory().stream()

@@ -18,12 +18,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the new nodes are ordered with: the source's settings, then what the move needs, then the operator's choices. */
+/**
+ * Computes the settings with which the new nodes are ordered. The source's settings are overridden first by what the
+ * migration requires and then by the inventory's {@code target.settings}.
+ */
 public final class TargetSettings {
 
     static final String GOSSIPING_SNITCH = "GossipingPropertyFileSnitch";
 
-    /** These take datacenter and rack from one cloud's metadata service. The values are the names of that provider. */
+    /**
+     * The snitches that read datacenter and rack from a cloud's metadata service, each with the inventory's names for
+     * that provider.
+     */
     static final Map<String, Set<String>> CLOUD_SNITCHES = Map.of(
             "Ec2Snitch", Set.of("aws", "amazon", "ec2"),
             "Ec2MultiRegionSnitch", Set.of("aws", "amazon", "ec2"),
@@ -35,7 +41,7 @@ public final class TargetSettings {
     private static final int MOST_SEEDS = 3;
     private static final int USUAL_TOKENS = 16;
 
-    /** Cassandra's own limit. */
+    /** The largest {@code num_tokens} that Cassandra accepts. */
     static final int MOST_TOKENS = 1536;
 
     private final DatacenterMigration move;
@@ -46,7 +52,10 @@ public final class TargetSettings {
         this.source = move.sourceSettings();
     }
 
-    /** The keys of {@code cassandra.yaml} for all new nodes; {@code seeds} stands for the seed provider's parameter. */
+    /**
+     * Returns the {@code cassandra.yaml} settings for all new nodes. The key {@code seeds} represents the seed
+     * provider's parameter.
+     */
     public Map<String, String> ordered() {
         Map<String, String> settings = new TreeMap<>();
         move.observed().ifPresent(topology -> {
@@ -64,12 +73,15 @@ public final class TargetSettings {
         return settings;
     }
 
-    /** The effective settings that a new node should have. */
+    /** Returns the effective settings that a new node is expected to report. */
     EffectiveSettings expected() {
         return source.with(planned()).with(chosen());
     }
 
-    /** What the plan decides itself, whatever the source has. Where an operator runs the nodes, it decides nothing. */
+    /**
+     * Returns the settings that the plan sets itself, regardless of the source's values. The map is empty if
+     * k8ssandra-operator manages the nodes.
+     */
     public Map<String, String> planned() {
         if (move.isOperated()) {
             return Map.of();
@@ -80,7 +92,7 @@ public final class TargetSettings {
                 .orElse(Map.of());
     }
 
-    /** The inventory's {@code target.settings}. */
+    /** Returns the inventory's {@code target.settings}, with canonical keys. */
     public Map<String, String> chosen() {
         Map<String, String> chosen = new TreeMap<>();
         Provisioning.of(move.cluster())
@@ -89,14 +101,20 @@ public final class TargetSettings {
         return chosen;
     }
 
-    /** A cloud's snitch works in that cloud only, and even there it ignores the names in the inventory. */
+    /**
+     * Returns the snitch for the new nodes. A cloud snitch is replaced, because it works only in its own cloud and
+     * ignores the inventory's names even there.
+     */
     private String snitch(Topology topology) {
         return CLOUD_SNITCHES.containsKey(topology.snitch())
                 ? GOSSIPING_SNITCH
                 : source.find(SettingKeys.SNITCH).orElse(topology.snitch());
     }
 
-    /** The {@code initial_token} of each new node, by its name; none for a ring that was not observed. */
+    /**
+     * Returns the {@code initial_token} setting of each new node, by node name. The map is empty if the ring was not
+     * observed.
+     */
     public Map<String, Map<String, String>> nodeSettings() {
         Map<String, Map<String, String>> settings = new TreeMap<>();
         move.observed().ifPresent(topology -> layout().tokens(
@@ -117,7 +135,10 @@ public final class TargetSettings {
                 replicas());
     }
 
-    /** The replication factor for which the tokens are balanced: the highest of the user keyspaces in the new datacenter. */
+    /**
+     * Returns the replication factor for which the tokens are balanced: the highest of any user keyspace in the new
+     * datacenter.
+     */
     public int replicas() {
         return move.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystem())
@@ -127,12 +148,15 @@ public final class TargetSettings {
                 .orElse(Math.min(3, move.target().nodeCount()));
     }
 
-    /** The version of the new nodes. */
+    /** Returns the Cassandra version of the new nodes. */
     public String version() {
         return Provisioning.of(move.cluster()).version().orElseGet(this::sourceVersion);
     }
 
-    /** The version that the source runs; the inventory's if the ring was not observed or runs several. */
+    /**
+     * Returns the Cassandra version of the source nodes, or the inventory's version if the ring was not observed or
+     * runs several versions.
+     */
     public String sourceVersion() {
         List<String> seen = move.members(move.source()).stream()
                 .map(Member::version)
@@ -141,19 +165,20 @@ public final class TargetSettings {
         return seen.size() == 1 ? seen.get(0) : move.cluster().version();
     }
 
-    /** The CQL port of the old nodes, if it was read. */
+    /** Returns the CQL port of the source nodes, if it was read. */
     public Optional<Integer> sourcePort() {
         return source.find(SettingKeys.NATIVE_PORT).flatMap(value -> number(value, 0xFFFF));
     }
 
-    /** The CQL port of the new nodes, if it is known. */
+    /** Returns the CQL port of the new nodes, if it is known. */
     public Optional<Integer> port() {
         return expected().find(SettingKeys.NATIVE_PORT).flatMap(value -> number(value, 0xFFFF));
     }
 
     /**
-     * Old nodes introduce the new ones to the ring; new nodes keep the list valid when the old ones are gone. A seed never
-     * bootstraps, which these nodes are not meant to do anyway.
+     * Chooses the seeds of the new nodes from both datacenters. Source seeds introduce the new nodes to the ring, and
+     * new seeds keep the list valid after the source is removed. A seed never bootstraps, but the new nodes are not
+     * meant to bootstrap anyway.
      */
     private List<String> seeds() {
         Set<Optional<String>> down = move.members(move.source()).stream()
@@ -169,13 +194,16 @@ public final class TargetSettings {
                         .toList();
     }
 
-    /** Why the new nodes cannot be seeds from their first start, as the beginning of a sentence. */
+    /**
+     * Returns the reason why new nodes cannot be seeds from their first start, phrased as the beginning of a sentence.
+     * The result is empty if they can.
+     */
     Optional<String> whyNoNewSeeds() {
         if (seedsAmong(move.targetNodes()).isEmpty()) {
             return Optional.of("The inventory names no address in " + move.targetName());
         }
-        // The default role is written with timestamp 0, so it loses against a changed one, but not against one that is
-        // long gone.
+        // Cassandra writes the default role with timestamp 0. A recreated role therefore loses against an altered one,
+        // but not against one that was dropped long ago.
         return move.observed()
                 .filter(topology ->
                         source.requiresLogin() && topology.configuration().defaultRoleMissing())
@@ -184,7 +212,7 @@ public final class TargetSettings {
                                 + " start alone and create it again, with its default password");
     }
 
-    /** Nodes of different racks come first, so that the loss of a rack leaves a seed. */
+    /** Chooses seed addresses, preferring nodes in different racks so that a seed survives the loss of one rack. */
     private static List<String> seedsAmong(List<PlannedNode> nodes) {
         Set<String> racks = new HashSet<>();
         List<String> first = new ArrayList<>();
@@ -212,7 +240,7 @@ public final class TargetSettings {
                 .orElse(USUAL_TOKENS);
     }
 
-    /** A whole number from 1 to the limit; empty for any other text. */
+    /** Parses a whole number from 1 to {@code max}, and returns empty for any other text. */
     static Optional<Integer> number(String text, int limit) {
         return Optional.of(text)
                 .filter(digits -> digits.matches("[1-9]\\d{0,8}"))

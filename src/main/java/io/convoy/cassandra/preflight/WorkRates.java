@@ -5,15 +5,16 @@ import io.convoy.cassandra.ring.Topology;
 import java.time.Duration;
 
 /**
- * How fast a cluster is expected to work, so that plans can say how long they take. Sizes are rounded up to powers of two
- * before, so that a cluster in use has the same plan today and tomorrow.
+ * The expected speeds of a Cassandra cluster, from which plans estimate their durations. Data sizes are first rounded
+ * up to a power of two, so that the plan of a cluster in use does not change from day to day.
  *
- * @param streamed bytes that one node sends in a second to nodes that rebuild, where the cluster does not tell its limit
- * @param compared bytes of which one node builds Merkle trees in a second, for a repair or a verification
- * @param schemaChange one change of schema, until every node agrees
- * @param nodeStart one node's way from an order to a running process
- * @param nodeJoin one node's way into the ring
- * @param nodeLeave one node's way out of the ring when no keyspace needs it any more
+ * @param streamingRate the bytes per second that one node sends to rebuilding nodes, used if the cluster reports no
+ *     limit
+ * @param validationRate the bytes per second from which one node builds Merkle trees for a repair or a verification
+ * @param schemaChange the time until all nodes agree on one schema change
+ * @param nodeStart the time from ordering a node until its process runs
+ * @param nodeJoin the time that one node takes to join the ring
+ * @param nodeLeave the time that one node takes to leave the ring once it holds no replicas
  */
 public record WorkRates(
         ByteSize streamed,
@@ -24,8 +25,8 @@ public record WorkRates(
         Duration nodeLeave) {
 
     /**
-     * Streaming at Cassandra's own default between datacenters (24 MiB/s, {@code inter_dc_stream_throughput_outbound}); the rest
-     * as measured on small nodes, rounded up.
+     * The default rates. Streaming uses Cassandra's default limit between datacenters (24 MiB/s, {@code
+     * inter_dc_stream_throughput_outbound}). The other values were measured on small nodes and rounded up.
      */
     public static final WorkRates USUAL = new WorkRates(
             ByteSize.parse("24MiB"),
@@ -39,14 +40,15 @@ public record WorkRates(
     private static final Duration SHORTEST_REBUILD = Duration.ofSeconds(10);
     private static final Duration SHORTEST_COMPARISON = Duration.ofSeconds(30);
 
-    /** All nodes of the target, {@link #rebuiltAtOnce} of them at a time. */
+    /** Estimates the time to rebuild all new nodes with the concurrency from {@link #chooseRebuildConcurrency}. */
     public Duration rebuild(DatacenterMigration move) {
         return rebuild(move, rebuiltAtOnce(move));
     }
 
     /**
-     * How many nodes are filled at the same time: one for every three that send, so that most replicas of each row serve clients alone.
-     * Where that takes longer than a night, all of them, and every source sends as fast as it is allowed to.
+     * Returns how many new nodes are rebuilt at the same time. Normally this is one for every three source nodes, so
+     * that most replicas of each row serve only clients. If that would take more than eight hours, all nodes are
+     * rebuilt at once and every source streams at its limit.
      */
     public int rebuiltAtOnce(DatacenterMigration move) {
         int nodes = move.target().nodeCount();
@@ -60,20 +62,26 @@ public record WorkRates(
         return rounded(longer(calls, seconds(perSource, sent(move))));
     }
 
-    /** A node reads from the sources of one rack at a time, which are a third of them as a rule. */
+    /**
+     * Returns how many source nodes stream at the same time. A new node reads from one rack at a time, which usually
+     * holds a third of the source nodes.
+     */
     private static int sending(DatacenterMigration move, int atOnce) {
         int sources = Math.max(1, move.sourceNodes().size());
         return Math.min(sources, atOnce * Math.max(1, sources / 3));
     }
 
-    /** What a source sends in a second: as much as its owners say, or else the cluster's own limit allows. */
+    /**
+     * Returns the bytes per second that a source node sends: the inventory's throttle, or else the cluster's own limit,
+     * or else {@code streamingRate}.
+     */
     private ByteSize sent(DatacenterMigration move) {
         return move.throttle()
                 .or(() -> move.observed().flatMap(Topology::streamLimit))
                 .orElse(streamed);
     }
 
-    /** From what {@link #rebuild} was reckoned, as a sentence. */
+    /** Returns a sentence that explains the result of {@link #estimateRebuild}. */
     public String reckoned(DatacenterMigration move) {
         int sending = sending(move, rebuiltAtOnce(move));
         return "The expected duration follows from the data of " + move.source() + ": at most " + move.data()
@@ -83,25 +91,28 @@ public record WorkRates(
     }
 
     /**
-     * Merkle trees of everything that the source holds, built by its nodes at the same time; half as long again, because nodes
-     * wait for others that hold the same ranges.
+     * Estimates the time in which the source nodes, working in parallel, build Merkle trees of all their data. It adds
+     * 50 %, because nodes wait for other replicas of the same ranges.
      */
     public Duration comparison(DatacenterMigration move) {
         Duration reading = seconds(comparedByEach(move), compared);
         return rounded(longer(SHORTEST_COMPARISON, reading.multipliedBy(3).dividedBy(2)));
     }
 
-    /** What the first comparison leaves to be compared before the old datacenter goes: next to nothing as a rule. */
+    /**
+     * Estimates the comparison that precedes the removal of the source datacenter. It covers only what the first
+     * comparison left open, which is usually very little.
+     */
     public Duration secondComparison(DatacenterMigration move) {
         return rounded(longer(SHORTEST_COMPARISON, comparison(move).dividedBy(20)));
     }
 
-    /** Reading all files once, which is faster than building trees of their rows. */
+    /** Estimates the time to read all SSTables once, which is faster than building Merkle trees of their rows. */
     public Duration fileCheck(DatacenterMigration move) {
         return rounded(longer(SHORTEST_REBUILD, seconds(comparedByEach(move), new ByteSize(4 * compared.bytes()))));
     }
 
-    /** How {@link #comparison} was reckoned, for people. */
+    /** Returns a sentence that explains the result of {@link #estimateComparison}. */
     public String comparisonReckoned(DatacenterMigration move) {
         long bytes = comparedByEach(move);
         return bytes == 0
@@ -114,12 +125,15 @@ public record WorkRates(
         return dividedUp(move.data().bytes(), Math.max(1, move.sourceNodes().size()));
     }
 
-    /** A repair of a keyspace that holds next to nothing, such as system_auth. */
+    /** Estimates the repair of an almost empty keyspace, such as system_auth. */
     public Duration smallRepair() {
         return SHORTEST_COMPARISON.multipliedBy(2);
     }
 
-    /** From the first change of replication until the target is verified: how long a deletion may stay unseen by a replica. */
+    /**
+     * Estimates the time from the first replication change until the new datacenter is verified. A replica may miss a
+     * deletion for this long.
+     */
     Duration catchUp(DatacenterMigration move) {
         return schemaChange
                 .multipliedBy(move.keyspaces().size())

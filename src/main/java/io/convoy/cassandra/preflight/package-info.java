@@ -1,4 +1,7 @@
-/** Whether anything stands in the way of a new datacenter. Its door is {@link PreflightChecks}. */
+/**
+ * Checks whether anything prevents adding a new datacenter to a Cassandra cluster. The entry point is {@link
+ * PreflightChecks}.
+ */
 @NullMarked
 package io.convoy.cassandra.preflight;
 

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Pauses Reaper's schedules and repairs, then waits for the part of the ring that is being repaired: that cannot be stopped. */
+/**
+ * Pauses Reaper's schedules and repair runs, then waits for the segments that are already being repaired, because those
+ * cannot be stopped.
+ */
 @Singleton
 public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs> {
 

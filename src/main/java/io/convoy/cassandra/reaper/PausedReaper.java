@@ -27,12 +27,15 @@ class PausedReaper extends Lender {
         this.links = links;
     }
 
-    /** Empty where the inventory names none. */
+    /** Connects to the cluster's current Reaper. The result is empty if the inventory names none. */
     Optional<Reaper> of(Cluster cluster) {
         return cluster.access().flatMap(Access::reaper).map(this::connect);
     }
 
-    /** The one that the target names, where Reaper moves with its cluster and finds its schedules there; else the same as before. */
+    /**
+     * Connects to the Reaper that serves the cluster after the migration. This is the target's Reaper if the inventory
+     * names one, which finds the existing schedules in the migrated cluster. Otherwise it is the current Reaper.
+     */
     Optional<Reaper> afterTheMove(Cluster cluster) {
         return ofTarget(cluster).or(() -> of(cluster));
     }
@@ -50,7 +53,7 @@ class PausedReaper extends Lender {
                 .login(reference))));
     }
 
-    /** Pauses all that goes on by itself; answers how much that was. */
+    /** Pauses all active schedules and running repairs of the cluster, and returns their number. */
     int pause(Cluster cluster, RunId run, Reaper reaper, String name) {
         List<Reaper.Work> atWork = reaper.atWork(name);
         leases.take(
@@ -62,7 +65,7 @@ class PausedReaper extends Lender {
         return atWork.size();
     }
 
-    /** Resumes what Convoy has paused and nothing else; answers how much that was. */
+    /** Resumes only the schedules and repairs that Convoy paused, and returns their number. */
     int resume(Cluster cluster, Reaper reaper) {
         List<Lease> held = own(leases.of(cluster.name()));
         held.forEach(lease -> {
@@ -77,7 +80,10 @@ class PausedReaper extends Lender {
         return all.stream().filter(lease -> lease.place().equals(PLACE)).toList();
     }
 
-    /** A run may end after the old Reaper has gone; the new one has its schedules then. */
+    /**
+     * Resumes the paused jobs. If the run ends after the old Reaper was removed, the target's Reaper has the schedules
+     * and is used instead.
+     */
     @Override
     public void giveBack(Cluster cluster, List<Lease> held) {
         try {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** What a move wants of Reaper. */
+/** The operations of Cassandra Reaper's REST API that a migration needs. */
 final class Reaper {
 
     private final ReaperCalls calls;
@@ -16,11 +16,11 @@ final class Reaper {
         this.calls = calls;
     }
 
-    /** The kinds of work that Reaper has for a cluster. */
+    /** The kinds of job that Reaper runs for a cluster. */
     enum Kind {
-        /** Begins repairs on its days. */
+        /** A repair schedule, which starts repair runs periodically. */
         SCHEDULE("/repair_schedule/", "ACTIVE"),
-        /** A repair that goes from one part of the ring to the next. */
+        /** A repair run, which repairs the ring segment by segment. */
         REPAIR("/repair_run/", "RUNNING");
 
         private final String path;
@@ -32,10 +32,10 @@ final class Reaper {
         }
     }
 
-    /** A schedule or a repair. */
+    /** A repair schedule or a repair run in Reaper. */
     record Work(Kind kind, String id) {
 
-        /** As {@link #toString} writes it. */
+        /** Parses the format that {@link #toString} writes. */
         static Work parse(String text) {
             int slash = text.indexOf('/');
             return new Work(Kind.valueOf(text.substring(0, slash).toUpperCase(Locale.ROOT)), text.substring(slash + 1));
@@ -47,7 +47,10 @@ final class Reaper {
         }
     }
 
-    /** The name that a cluster has here: Reaper leaves out what it does not like about Cassandra's. */
+    /**
+     * Returns Reaper's name for a cluster, or empty if Reaper does not know it. The name can differ from Cassandra's,
+     * because Reaper removes some characters.
+     */
     Optional<String> cluster(String clusterName) {
         return texts(calls.read("/cluster")).stream()
                 .filter(name -> plain(name).equals(plain(clusterName)))
@@ -58,7 +61,7 @@ final class Reaper {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
-    /** All that goes on by itself. */
+    /** Returns the cluster's active schedules and running repairs. */
     List<Work> atWork(String cluster) {
         List<Work> atWork = new ArrayList<>();
         for (Kind kind : Kind.values()) {
@@ -87,7 +90,7 @@ final class Reaper {
                         : work.kind().path + id + "/state/" + state);
     }
 
-    /** From now on Reaper looks for the cluster there, and at whatever nodes this one knows. */
+    /** Sets the seed host through which Reaper reaches the cluster. Reaper discovers the other nodes from that host. */
     void find(String cluster, String address, int jmxPort) {
         calls.put("/cluster/" + ReaperCalls.encoded(cluster) + "?seedHost=" + ReaperCalls.encoded(address) + "&jmxPort="
                 + jmxPort);

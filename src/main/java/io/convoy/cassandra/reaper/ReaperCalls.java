@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Speaks HTTP with one Reaper, as somebody who has logged in where it asks for that. */
+/** Sends HTTP requests to one Reaper server, after logging in if credentials are configured. */
 final class ReaperCalls {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -34,13 +34,20 @@ final class ReaperCalls {
     private final String url;
     private Optional<String> token = Optional.empty();
 
-    /** @param url without a slash at its end */
+    /**
+     * Creates a client and logs in if a login is given.
+     *
+     * @param url Reaper's base URL, without a trailing slash
+     */
     ReaperCalls(String url, Optional<Login> login) {
         this.url = url;
         login.ifPresent(this::logIn);
     }
 
-    /** Newer ones answer with a token, older ones tell it at another address to whoever has the cookie. */
+    /**
+     * Logs in and stores the bearer token. Newer Reaper versions return the token from {@code /login}; older ones set a
+     * session cookie and serve the token at {@code /jwt}.
+     */
     private void logIn(Login login) {
         String form = "username=" + encoded(login.user()) + "&password=" + encoded(login.password());
         Answer answer = send(request("/login")
@@ -59,7 +66,7 @@ final class ReaperCalls {
         return text.matches("[A-Za-z0-9_=-]+\\.[A-Za-z0-9_=-]+\\.[A-Za-z0-9_.+/=-]*");
     }
 
-    /** What Reaper said. */
+    /** The status code and body of an HTTP response from Reaper. */
     record Answer(int status, String text) {
 
         Answer expected(ReaperCalls calls) {

@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Shows Reaper where the cluster is now, and has it go on where Convoy has paused it. */
+/**
+ * Points Reaper at a live node of the step's datacenter, then resumes the schedules and repair runs that Convoy paused.
+ */
 @Singleton
 public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepairs> {
 

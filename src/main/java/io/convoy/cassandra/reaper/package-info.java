@@ -1,6 +1,6 @@
 /**
- * Has Reaper, a tool that repairs clusters by a schedule, rest while a cluster moves. Its doors are {@link PauseRepairsHandler} and
- * {@link ResumeRepairsHandler}.
+ * Pauses Cassandra Reaper, the repair scheduler, while a cluster is migrated. The entry points are {@link
+ * PauseRepairsHandler} and {@link ResumeRepairsHandler}.
  */
 @NullMarked
 package io.convoy.cassandra.reaper;

@@ -11,23 +11,24 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What has become of a call. Pure.
+ * The status of one rebuild call, derived from the node's streams and recorded ranges without any I/O.
  *
- * <p>Neither an answer without error nor recorded ranges alone make it done: Cassandra answers "OK" when it streamed nothing,
- * and remembers ranges of older rebuilds and of other sources. Done is a call whose every range was recorded after the memory
- * had been emptied, by the only stream that began after that, from these sources alone, and which succeeded.
+ * <p>Neither an error-free response nor recorded ranges alone prove completion: Cassandra answers "OK" even if it
+ * streamed nothing, and it keeps ranges from older rebuilds and other sources. A call is done only if exactly one
+ * stream began after the rebuild history was cleared, that stream succeeded with exactly the call's sources, and all of
+ * the call's ranges are recorded.
  *
- * @param cause why it failed
- * @param kept what the sources have sent whose sessions ended well although the call failed
+ * @param failureCause the reason why the call failed
+ * @param completedPart the part of a failed call whose stream sessions succeeded
  */
 record CallVerdict(State state, Optional<String> cause, Optional<RebuildCall> kept) {
 
-    /** How a call stands. */
+    /** The states of a rebuild call. */
     enum State {
         RUNNING,
         DONE,
         FAILED,
-        /** The node knows nothing of it: it never arrived, or the node was restarted. Making it again does no harm. */
+        /** The node has no record of the call: it never arrived, or the node restarted. Repeating it is safe. */
         LOST
     }
 
@@ -40,9 +41,11 @@ record CallVerdict(State state, Optional<String> cause, Optional<RebuildCall> ke
     }
 
     /**
-     * @param rebuilds the node's rebuild streams, running and ended
-     * @param recorded the ranges of the keyspace that it remembers
-     * @param underway whether the node has not answered the call yet
+     * Determines the status of a call from what its node reports.
+     *
+     * @param rebuildStreams the node's rebuild streams, both running and ended
+     * @param recordedRanges the ranges of the keyspace that the node lists as streamed
+     * @param unanswered whether the node has not yet responded to the call
      */
     static CallVerdict of(
             OpenCall open, List<StreamPlan> rebuilds, Supplier<Set<TokenRange>> recorded, boolean underway) {
@@ -73,12 +76,15 @@ record CallVerdict(State state, Optional<String> cause, Optional<RebuildCall> ke
         return stream.status() == StreamPlan.Status.SUCCESS && new HashSet<>(stream.peers()).equals(call.sources());
     }
 
-    /** Sources that could not be reached are no peers of it. */
+    /**
+     * Returns whether the stream is the call's failed stream. Its peers may be a subset of the call's sources, because
+     * unreachable sources are not listed as peers.
+     */
     private static boolean hasFailed(StreamPlan stream, RebuildCall call) {
         return stream.status() == StreamPlan.Status.FAILURE && call.sources().containsAll(stream.peers());
     }
 
-    /** The line that says why: Cassandra hands out a stack trace with the reason somewhere inside. */
+    /** Extracts the line that gives the reason from the stack trace that Cassandra reports for a failed stream. */
     private static String words(StreamPlan failed) {
         String trace = failed.failureCause().orElse("Stream failed");
         return trace.lines()

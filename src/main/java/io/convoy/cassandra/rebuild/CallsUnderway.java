@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The rebuild calls that this process has made, and what the nodes answered. After a restart of Convoy it is empty: then the
- * nodes' own tables have to tell.
+ * Tracks the rebuild calls that this process has started and the nodes' responses. It is empty after Convoy restarts;
+ * the status of a call then comes only from the node's system tables.
  */
 final class CallsUnderway {
 
@@ -32,17 +32,23 @@ final class CallsUnderway {
         return made(open).map(made -> !made.answer().isDone()).orElse(false);
     }
 
-    /** Whether it was another process that made the call. */
+    /** Returns whether the call is unknown here, which means that another process started it. */
     boolean isForgotten(OpenCall open) {
         return made(open).isEmpty();
     }
 
-    /** Why the node did not carry out a call that it has answered. */
+    /**
+     * Returns the reason why the node did not complete a call that it has responded to. The result is empty if there is
+     * no response.
+     */
     Optional<String> objection(OpenCall open) {
         return made(open).filter(made -> made.answer().isDone()).map(CallsUnderway::objection);
     }
 
-    /** Waits for the node's answer; false when there is none by then, or none to be waited for. */
+    /**
+     * Waits for the node's response until the deadline. Returns false if none arrives in time or if no response is
+     * pending.
+     */
     boolean awaitAnswer(OpenCall open, long deadlineNanos) {
         Optional<Made> made = made(open);
         if (made.isEmpty() || made.get().answer().isDone()) {

@@ -33,8 +33,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds damaged files before they are copied. A rebuild sends whole files without looking into them, and up to 5.0.9 nobody looks on
- * the other side (CASSANDRA-21694): what one disk has damaged would be on two.
+ * Finds damaged SSTables before they are copied. A rebuild streams whole files without verifying them, and up to
+ * Cassandra 5.0.9 the receiver does not verify them either (CASSANDRA-21694). Damage on one disk would therefore be
+ * copied to a second.
  */
 @Singleton
 public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedFiles> {
@@ -84,7 +85,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
         return outcome(step, nodes, keyspaces, upTo, stands);
     }
 
-    /** One rack's nodes after the other's: the other replicas of their rows then serve the clients. */
+    /** Advances the file checks on one rack at a time, so that the replicas in the other racks keep serving clients. */
     private Map<String, FileCheck.Stand> goOn(
             ClusterConnections link,
             List<Peer> nodes,
@@ -116,7 +117,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                 .given();
     }
 
-    /** The nodes of the first rack that still has files to check. */
+    /** Returns the nodes of the first rack that still has files to check. */
     static List<Peer> nextRack(List<Peer> open) {
         Optional<String> rack = open.stream().map(Peer::rack).min(Comparator.naturalOrder());
         return open.stream()

@@ -3,9 +3,9 @@ package io.convoy.cassandra.rebuild;
 import java.util.Map;
 
 /**
- * How far the check of a datacenter's files has come.
+ * The step memory of a datacenter's SSTable check.
  *
- * @param upTo for each node, by its host id, the last keyspace whose files were whole, in the order of the names
+ * @param lastCheckedByHostId for each node, the last keyspace in name order whose files were found intact
  */
 record CheckedFiles(Map<String, String> upTo) {
 

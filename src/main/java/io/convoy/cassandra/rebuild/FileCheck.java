@@ -15,8 +15,8 @@ import javax.management.RuntimeMBeanException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The check of one node's files, one keyspace after the other. Cassandra tells its result only to whoever has asked for it: where the
- * answer got lost, the keyspace is checked again.
+ * Verifies the SSTables of one node, one keyspace at a time. Cassandra reports the result only to the caller that
+ * started the check, so a keyspace is checked again if the response is lost.
  */
 final class FileCheck {
 
@@ -28,8 +28,11 @@ final class FileCheck {
     private String asked = "";
 
     /**
-     * @param node as it is reached at each look: connections are closed and opened anew meanwhile
-     * @param isAtWork whether the node checks files now, for whomever
+     * Creates the check for one node.
+     *
+     * @param storageService supplies the node's current connection; connections may be closed and reopened between
+     *     polls
+     * @param isCheckRunning whether the node is verifying files now, for any caller
      */
     FileCheck(Supplier<StorageService> node, BooleanSupplier isAtWork) {
         this.node = node;
@@ -37,21 +40,21 @@ final class FileCheck {
     }
 
     /**
-     * How far it is.
+     * The progress of one node's file check.
      *
-     * @param upTo the last keyspace whose files are whole
-     * @param objection why it gets no further
+     * @param lastChecked the last keyspace whose files are intact
+     * @param failure the reason why the check cannot continue
      */
     record Stand(String upTo, Optional<Objection> objection) {}
 
     /**
-     * What came in between.
+     * A failure that interrupted the file check.
      *
-     * @param lasting whether another try would meet it again
+     * @param permanent whether a retry would fail in the same way
      */
     record Objection(String words, boolean lasting) {}
 
-    /** Goes on until the deadline; begins another keyspace only as long as that is allowed. */
+    /** Continues the check until the deadline. It starts on another keyspace only if {@code canStartNext} is true. */
     synchronized Stand goOn(String from, NavigableSet<String> keyspaces, boolean mayBegin, long deadlineNanos) {
         String upTo = from;
         String next = keyspaces.higher(upTo);
@@ -94,7 +97,7 @@ final class FileCheck {
         if (cause instanceof MBeanException || cause instanceof RuntimeMBeanException) {
             return new Objection(keyspace + ": " + words, true);
         }
-        // Convoy reads no classes of Cassandra's own, but their names.
+        // Convoy does not deserialise Cassandra's exception classes, so it recognises this one by name.
         return String.valueOf(cause).contains(DAMAGED)
                 ? new Objection(keyspace + ": a file is damaged; the node's log names it (" + DAMAGED + ")", true)
                 : new Objection(keyspace + ": the node's answer got lost (" + words + ")", false);

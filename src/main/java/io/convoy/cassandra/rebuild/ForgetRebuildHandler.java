@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Empties, node by node, the memory of ranges that were streamed; only a rebuild that still runs is waited for. */
+/**
+ * Clears each node's record of streamed ranges in a datacenter. If a node is still rebuilding, the step waits for that
+ * rebuild to end.
+ */
 @Singleton
 public final class ForgetRebuildHandler implements StatelessHandler<ForgetRebuild> {
 

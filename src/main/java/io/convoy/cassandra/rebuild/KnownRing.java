@@ -21,9 +21,11 @@ import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
 /**
- * What looks at a cluster's rebuild need not find out each time: who is in the ring, for some seconds; how large its keyspaces are;
- * and who reads what from whom, for as long as the ring stays as it is. What its nodes are at is known here too, for the nodes of
- * another cluster may have the same addresses.
+ * Caches what the polls of one cluster's rebuild would otherwise read each time: the ring members for a few seconds,
+ * the keyspace sizes, and the source assignments for as long as the ring is unchanged.
+ *
+ * <p>It also holds the calls and backlogs of the cluster's nodes. These are kept per cluster, because nodes of
+ * different clusters may have the same addresses.
  */
 final class KnownRing {
 
@@ -47,7 +49,7 @@ final class KnownRing {
         return backlogs;
     }
 
-    /** As any node lists it, or did so a moment ago. */
+    /** Returns the ring as any one node lists it. The result may be up to ten seconds old. */
     synchronized Ring latest(ClusterConnections link) {
         Optional<Seen> fresh = seen.filter(last -> System.nanoTime() - last.nanos() < FRESH_NANOS);
         if (fresh.isPresent()) {
@@ -58,12 +60,15 @@ final class KnownRing {
         return ring;
     }
 
-    /** The next look reads the ring anew. */
+    /** Discards the cached ring, so that the next poll reads it again. */
     synchronized void doubt() {
         seen = Optional.empty();
     }
 
-    /** The bytes of a keyspace on a node, as they were at the first look: they weigh keyspaces against each other. */
+    /**
+     * Returns the size of a keyspace on a node, as read by the first call. The sizes only serve to weigh keyspaces
+     * against each other.
+     */
     synchronized long bytes(String keyspace, ClusterConnections link, String node) {
         return sizes.computeIfAbsent(keyspace, ignored -> {
             ObjectName metric = StorageService.bean(
@@ -73,14 +78,14 @@ final class KnownRing {
     }
 
     /**
-     * The usual reads in all keyspaces that are replicated so.
+     * Returns the default source assignment that all keyspaces with this replication share.
      *
-     * @param ranges as a node lists them
+     * @param ranges the token ranges and their replicas, as a node lists them
      */
     synchronized UsualReads usual(
             RebuildDatacenter step, Replication replication, List<OwnedRange> ranges, Sides sides) {
         Made last = usual.get(replication);
-        // Mostly it is the very same list.
+        // The comparison is usually cheap, because both lists are the same instance.
         if (last != null && last.from().equals(ranges) && last.reads().isOf(sides)) {
             return last.reads();
         }
@@ -93,8 +98,9 @@ final class KnownRing {
     }
 
     /**
-     * Nodes hear of a change one after the other, and ranges are known for a minute. By another address than the ring's, a node would
-     * seem to own nothing, and to have everything.
+     * Throws if a range lists a replica that is not in the ring. This can happen because nodes learn of a ring change
+     * at different times and ranges are cached for a minute. A node that is listed under an outdated address would
+     * appear to own no ranges and thus to be fully rebuilt.
      */
     private static void expectMembers(List<OwnedRange> ranges, Sides sides) {
         Set<String> strangers = ranges.stream()

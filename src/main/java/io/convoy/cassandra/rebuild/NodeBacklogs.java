@@ -13,9 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.management.ObjectName;
 
 /**
- * Whether new nodes keep up with what they are sent. One that drops writes of clients, or is far behind with its compactions, begins its
- * next call when it has caught up, and after ten minutes in any case. Then it is left alone for a while: hundreds of small keyspaces
- * would else wait for as long each.
+ * Delays rebuild calls to new nodes that cannot keep up. A node that drops client writes or has many pending
+ * compactions starts its next call when it has caught up, or after ten minutes at the latest.
+ *
+ * <p>After such a wait, the node is not delayed again for the rest of the hour. Otherwise each of hundreds of small
+ * keyspaces could wait ten minutes.
  */
 final class NodeBacklogs {
 
@@ -26,10 +28,10 @@ final class NodeBacklogs {
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
     /**
-     * What a node's metrics say.
+     * The metrics that show whether a node is overloaded.
      *
-     * @param dropped writes since it was started
-     * @param compactions that are to be done
+     * @param droppedWrites the mutations dropped since the node started
+     * @param pendingCompactions the compaction tasks that are waiting
      */
     record Load(long dropped, long compactions) {
 
@@ -45,10 +47,12 @@ final class NodeBacklogs {
         }
     }
 
-    /** What was seen of a node last, since when it has been behind, and whether it is waited for. */
+    /** A node's last dropped-write count, the start of its backlog, and whether its next call is being delayed. */
     private record Seen(long dropped, Optional<Instant> since, boolean waits) {}
 
-    /** Whether a node can take more now; one that does not have these metrics is not waited for. */
+    /**
+     * Returns whether the node can start another rebuild call now. A node that lacks these metrics is never delayed.
+     */
     boolean allowMore(JmxNode node, Instant now) {
         try {
             return allowMore(node.address(), Load.of(node), now);
@@ -67,7 +71,7 @@ final class NodeBacklogs {
         return !waits;
     }
 
-    /** Those of these nodes that are catching up. */
+    /** Returns those of the given nodes whose next call is being delayed. */
     Set<String> behind(Set<String> nodes) {
         Set<String> behind = new TreeSet<>(nodes);
         behind.removeIf(

@@ -17,8 +17,10 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * One node's way through its calls, one after the other: a node rebuilds once at a time. For each call its memory of that
- * keyspace is emptied first, for with any in it Cassandra 5.0 aborts and 4.1 skips.
+ * Runs the rebuild calls of one new node in sequence, because a node can run only one rebuild at a time.
+ *
+ * <p>Before each call it clears the node's rebuild history for the keyspace. If that history is not empty, Cassandra
+ * 5.0 aborts the rebuild and 4.1 skips the ranges.
  */
 final class NodeRebuild {
 
@@ -33,12 +35,12 @@ final class NodeRebuild {
     private Optional<OpenCall> current = Optional.empty();
 
     /**
-     * Where the node stands after a look.
+     * The state of the node's rebuild after one poll.
      *
-     * @param open the call that it is at
-     * @param done calls that have ended well during this look
-     * @param streams the running ones
-     * @param failure why its last call failed
+     * @param openCall the call that is in progress
+     * @param completedCalls the calls that succeeded during this poll
+     * @param runningStreams the node's running rebuild streams
+     * @param failure the reason why the last call failed
      */
     record Report(
             Optional<OpenCall> open, List<RebuildCall> done, List<StreamPlan> streams, Optional<String> failure) {}
@@ -51,13 +53,13 @@ final class NodeRebuild {
     }
 
     /**
-     * Looks, and makes one call after the other while they end quickly. What was seen and begun counts even if the node falls silent
-     * after it: what is not remembered is streamed again.
+     * Checks the open call and starts further calls for as long as they finish within the budget. If the node becomes
+     * unreachable midway, the progress so far is still reported, because unrecorded ranges would be streamed again.
      *
-     * @param open the call that this node was left with
-     * @param calls the next one that it has to make, each time it is asked for one
-     * @param now Convoy's clock
-     * @param budget how long this look may take
+     * @param openCall the call that was in progress at the end of the previous poll
+     * @param nextCall supplies the node's next call each time it is invoked
+     * @param now the current time by Convoy's clock
+     * @param budget the maximum duration of this poll
      */
     Report advance(Optional<OpenCall> open, Supplier<Optional<RebuildCall>> calls, Instant now, Duration budget) {
         current = open;
@@ -74,7 +76,8 @@ final class NodeRebuild {
     private Report goOn(Supplier<Optional<RebuildCall>> calls, Instant now, long deadline) {
         boolean doubted = false;
         while (true) {
-            // Asked before its tables are read: what has ended by then must be in them.
+            // This is checked before the node's tables are read, so that a call that has been answered must appear in
+            // them.
             boolean unanswered = current.map(underway::isUnanswered).orElse(false);
             List<StreamPlan> rebuilds =
                     views.streams().stream().filter(StreamPlan::isRebuild).toList();
@@ -101,13 +104,14 @@ final class NodeRebuild {
                     doubted = false;
                     current = Optional.empty();
                     if (Duration.between(at.cleared(), now).compareTo(LONG) > 0) {
-                        // It is written down before the next call deletes the node's own record of it.
+                        // Return now, so that a long call is stored before the next call deletes the node's own record
+                        // of it.
                         return new Report(current, done, running, Optional.empty());
                     }
                 }
                 case FAILED -> {
                     if (!doubted && !underway.isForgotten(at)) {
-                        // The tables may lag behind the answer by a moment.
+                        // The node's tables may briefly lag behind its response, so read them once more.
                         doubted = true;
                         continue;
                     }

@@ -5,18 +5,20 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /**
- * A call that has been made, or is about to be.
+ * A rebuild call that has been started, or is about to be, and has not ended.
  *
- * @param cleared when the node's memory of earlier rebuilds was found empty before this call, by the node's own clock
- * @param received bytes when Convoy last looked
- * @param moved when the node was last seen at work on it, by Convoy's clock
+ * @param historyClearedAt the time, by the node's clock, at which its rebuild history was confirmed empty before this
+ *     call
+ * @param receivedBytes the bytes received as of the last poll
+ * @param lastProgressAt the time, by Convoy's clock, at which the call last made progress
  */
 record OpenCall(RebuildCall call, Instant cleared, long received, Instant moved) {
 
     /**
-     * After another look.
+     * Returns this call updated with the progress that a poll observed.
      *
-     * @param builds whether the node builds indexes of what has come: it does so before the stream ends, and receives nothing
+     * @param isBuildingIndexes whether the node is building indexes for the received data; this counts as progress,
+     *     because it happens before the stream ends and no bytes arrive meanwhile
      */
     OpenCall seen(long bytes, BooleanSupplier builds, Instant now) {
         return bytes == received && !builds.getAsBoolean() ? this : new OpenCall(call, cleared, bytes, now);

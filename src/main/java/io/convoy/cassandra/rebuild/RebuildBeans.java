@@ -3,7 +3,7 @@ package io.convoy.cassandra.rebuild;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Gives rebuilds their settings. */
+/** Produces the {@link RebuildSettings} bean from the server's configuration. */
 @Singleton
 final class RebuildBeans {
 

@@ -5,15 +5,18 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** How rebuilds go. */
+/** The server's configuration for datacenter rebuilds. */
 @ConfigMapping(prefix = "convoy.cassandra.rebuild")
 interface RebuildConfig {
 
-    /** About how much a node streams in one call, as in {@code 256GiB}: what is lost when the node dies in its midst. */
+    /**
+     * The approximate amount that a node streams in one rebuild call, such as {@code 256GiB}. This much work is lost if
+     * the node fails during the call.
+     */
     @WithDefault("256GiB")
     String callSize();
 
-    /** After how long without a byte somebody must look. */
+    /** The time without a received byte after which a stream counts as stalled and needs an operator. */
     @WithDefault("10m")
     Duration stall();
 

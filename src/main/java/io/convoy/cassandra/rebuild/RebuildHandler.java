@@ -26,19 +26,20 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Fills a datacenter from another one, so that nothing is lost that a quorum had before.
+ * Rebuilds a new datacenter from a source datacenter, so that no write that had reached a quorum is lost.
  *
  * <ol>
- *   <li>The ring says which ranges each new node owns, and {@link RebuildPlan} from which source nodes it reads each of them.
- *   <li>A node makes its calls one after the other, {@link NodeRebuild}, from several sources at the same time; {@link CallSchedule}
- *       chooses them so that no source stands idle. As many nodes at a time as the step allows and the clients bear.
- *   <li>A call counts only when the node itself has recorded its ranges, {@link CallVerdict}.
- *   <li>A source that goes down is left out of what is still to be read, as long as the rest of the source is enough for
- *       that. A target that goes down is waited for, and makes its unfinished call again.
+ * <li>The ring determines which ranges each new node owns. {@link RebuildPlan} chooses the source nodes for each range.
+ * <li>{@link NodeRebuildRunner} runs each node's rebuild calls in sequence; one call streams from several sources in
+ * parallel. {@link CallSchedule} chooses the calls so that no source is idle. The step's concurrency and the clients'
+ * latency limit how many nodes rebuild at once.
+ * <li>A call counts as done only when the node itself has recorded its ranges; see {@link RebuildCallStatus}.
+ * <li>A source that goes down is excluded from the remaining work, provided that the other sources suffice. If a new
+ * node goes down, the step waits for it and repeats its unfinished call.
  * </ol>
  *
- * <p>Every call may be made twice without harm, so Convoy may die at any moment: what it then still remembers is where it goes
- * on. Calls run on the nodes and do not notice.
+ * <p>Every call is safe to repeat, so Convoy may crash at any time and resume from its step memory. The calls run on
+ * the nodes and are not affected by such a crash.
  */
 @Singleton
 public final class RebuildHandler implements StepHandler<RebuildDatacenter, RebuildMemory> {
@@ -75,7 +76,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             if (!isFinal(outcome)) {
                 return outcome;
             }
-            // The step does not end by a ring that was read a moment ago.
+            // A final outcome must not rest on a cached ring, so poll once more with a fresh one.
             ring.doubt();
             Outcome last = look(step, link, ring, context, memory);
             if (isFinal(last)) {
@@ -127,7 +128,10 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         return outcome;
     }
 
-    /** As the clients bear it; so does how fast the source's nodes send. */
+    /**
+     * Adapts the source nodes' stream throughput to the clients' latency, and returns how many nodes may rebuild at
+     * once at that latency.
+     */
     private int nodesAtOnce(
             RebuildDatacenter step, ClusterConnections link, RebuildSnapshot scene, StepContext context) {
         Allowance allowance = link.allowance(scene.coordinators(), links.threads());

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the rebuild of a datacenter has to know from one look to the next. It is written at every look, so it is small: of the
- * largest clusters some ten KiB.
+ * The step memory of a datacenter rebuild. It is written at every poll, so it is compact: tens of KiB for the largest
+ * clusters.
  *
- * @param streamed by nodes, as older Convoys wrote it
- * @param troubles of targets whose last calls failed, by their addresses
- * @param ranges that nodes have streamed
- * @param calls that have been made and have not ended
+ * @param streamed the streamed ranges in the format of older Convoy versions; only read
+ * @param troubles the recent call failures of each new node, by address
+ * @param ranges the ranges that the new nodes have streamed
+ * @param calls the calls that have started and not yet ended
  */
 record RebuildMemory(
         List<Streamed> streamed,
@@ -26,11 +26,11 @@ record RebuildMemory(
     static final RebuildMemory NOTHING = new RebuildMemory(List.of(), Map.of(), Optional.empty(), Optional.empty());
 
     /**
-     * Ranges that one node has streamed from one other.
+     * The ranges that one new node has streamed from one source node, in the format of older Convoy versions.
      *
-     * @param keyspace one, or several with commas in between
-     * @param ring which ranges the keyspace had then
-     * @param ranges which of them, as bits
+     * @param keyspace one keyspace name, or several separated by commas
+     * @param ring identifies the ranges that the keyspace had at the time
+     * @param ranges the streamed ranges, encoded as a bit set
      */
     record Streamed(String target, String hostId, String keyspace, String source, String ring, String ranges) {
 
@@ -40,9 +40,12 @@ record RebuildMemory(
     }
 
     /**
-     * An {@link OpenCall}.
+     * The stored form of an {@link OpenRebuildCall}.
      *
-     * @param reads what it streams, as numbers that {@code ranges} gives a meaning
+     * @param reads the ranges that the call streams, encoded as numbers that the memory's {@code ranges} resolves
+     * @param cleared the time, by the node's clock, at which its rebuild history was confirmed empty
+     * @param received the bytes received as of the last poll
+     * @param moved the time, by Convoy's clock, at which the call last made progress
      */
     record Call(
             String target, String keyspace, Map<String, String> reads, Instant cleared, long received, Instant moved) {}
@@ -53,7 +56,7 @@ record RebuildMemory(
         calls = calls.map(List::copyOf);
     }
 
-    /** For another attempt, which tries every node anew. */
+    /** Returns this memory without the recorded failures, so that a retry of the step tries every node again. */
     RebuildMemory withoutTroubles() {
         return new RebuildMemory(streamed, Map.of(), ranges, calls);
     }

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a look at a rebuild has come to. Pure.
+ * The result of one poll of a rebuild, from which the step's outcome is derived without any I/O.
  *
- * @param left what is still to be streamed
- * @param reports of the nodes that were at work
- * @param behind those that are catching up before they get more
+ * @param remainingPlan the ranges that are still to be streamed
+ * @param reports the reports of the nodes that were polled
+ * @param backloggedNodes the nodes that must catch up before their next call
  */
 record RebuildOutcome(
         RebuildSnapshot scene,
@@ -29,7 +29,9 @@ record RebuildOutcome(
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
     private static final Duration LOOK_LATER = Duration.ofSeconds(3);
-    /** Hundreds of nodes are asked less often: their calls take hours. */
+    /**
+     * The extra delay for each rebuilding node. Large clusters are polled less often, because their calls take hours.
+     */
     private static final Duration PER_NODE = Duration.ofMillis(50);
 
     Outcome outcome(RebuildDatacenter step, RebuildSettings settings, Instant now) {

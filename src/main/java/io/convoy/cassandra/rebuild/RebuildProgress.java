@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** How far a rebuild has come, in bytes that are estimated from the keyspaces' sizes. Pure. */
+/** Computes the progress of a rebuild in bytes, which are estimated from the keyspace sizes. It performs no I/O. */
 final class RebuildProgress {
 
     private final RebuildPlan plan;

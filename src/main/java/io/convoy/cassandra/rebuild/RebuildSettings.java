@@ -4,12 +4,13 @@ import io.convoy.base.ByteSize;
 import java.time.Duration;
 
 /**
- * How rebuilds go.
+ * The sizes and limits of datacenter rebuilds.
  *
- * @param callSize about how much a node streams in one call: what is lost when the node dies in its midst
- * @param stall after how long without a byte somebody must look
- * @param budget how long one look may take
- * @param failures how many calls of one node may fail one after the other before the attempt is given up
+ * @param callSize the approximate amount that a node streams in one call; this much work is lost if the node fails
+ *     during the call
+ * @param stallTimeout the time without a received byte after which a stream needs an operator
+ * @param pollBudget the maximum duration of one poll
+ * @param maxConsecutiveFailures the number of consecutive failed calls on one node that fails the attempt
  */
 public record RebuildSettings(ByteSize callSize, Duration stall, Duration budget, int failures) {
 

@@ -24,12 +24,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a rebuild finds when it looks.
+ * The state of the cluster as one poll of a rebuild reads it.
  *
- * @param keyspaces those of the step that still exist
- * @param live all nodes that are up
- * @param hostIds of the targets: what was streamed to a node that was replaced since is lost
- * @param obstacle why nothing can be rebuilt as things are
+ * @param nodes the source nodes, the new nodes and their racks
+ * @param keyspaces the step's keyspaces that still exist
+ * @param liveNodes the addresses of all nodes that are up
+ * @param hostIds the host ids of the new nodes, by address; data streamed to a node is lost if the node has since been
+ *     replaced
+ * @param obstacle the reason why a rebuild is impossible in this state, if there is one
  */
 record RebuildSnapshot(
         Sides sides,
@@ -45,15 +47,15 @@ record RebuildSnapshot(
         Sides sides = new Sides(addresses(ring, step.source()), addresses(ring, step.datacenter()), racks(ring));
         StorageService jmx = anyJmx(link, sides);
         Map<String, Replication> replications = Schema.allReplications(link.anyCql());
-        // A keyspace that its owners dropped before the freeze has nothing to be moved.
+        // A keyspace that was dropped before the schema freeze has nothing to rebuild.
         List<String> names =
                 step.keyspaces().stream().filter(replications::containsKey).toList();
         Map<Replication, List<OwnedRange>> ranges = new HashMap<>();
         List<KeyspaceCopy> copies = new ArrayList<>();
         for (String name : names) {
             Replication replication = replicationOf(name, replications);
-            // To tell the ranges of a large ring costs a node much, and they are the same for
-            // all keyspaces that are replicated alike.
+            // Listing the ranges of a large ring is expensive for a node, and keyspaces with the same replication have
+            // the same ranges.
             List<OwnedRange> alike = ranges.computeIfAbsent(replication, ignored -> link.ranges()
                     .of(name, replication, ring.fingerprint(), jmx)
                     .ranges());
@@ -71,12 +73,12 @@ record RebuildSnapshot(
                         .findFirst());
     }
 
-    /** The source's nodes that are up. */
+    /** Returns the source nodes that are up. */
     Set<String> available() {
         return sides.sources().stream().filter(live::contains).collect(Collectors.toSet());
     }
 
-    /** Some of the nodes that serve clients now: enough to see how long these wait. */
+    /** Returns a sample of the nodes that currently serve clients, large enough to measure the clients' latency. */
     List<String> coordinators() {
         List<String> all = new ArrayList<>(new TreeSet<>(available()));
         int apart = 1 + all.size() / ENOUGH;

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** How far the rebuild of a datacenter has come: what is remembered of the nodes that it has now, and what they report. */
+/**
+ * The mutable state of a datacenter rebuild during one poll. It combines the step memory of the current nodes with
+ * their latest reports.
+ */
 final class RebuildState {
 
     private final StreamedRanges ledger;
@@ -23,7 +26,9 @@ final class RebuildState {
     private final Map<String, NodeTrouble> troubles;
 
     /**
-     * @param hostIds of the targets, by address; what is remembered of others is left out
+     * Restores the state from the step memory.
+     *
+     * @param hostIds the host ids of the new nodes, by address; stored state of any other node is discarded
      */
     RebuildState(List<KeyspaceCopy> keyspaces, RebuildMemory memory, Map<String, String> hostIds) {
         WrittenRanges written = memory.ranges().orElseGet(() -> new WrittenRanges(Map.of(), Map.of()));
@@ -62,7 +67,10 @@ final class RebuildState {
         return troubles.getOrDefault(target, NodeTrouble.NONE);
     }
 
-    /** Nodes with a call that was begun, then others until so many that are up work at the same time. */
+    /**
+     * Selects the nodes to poll: all nodes with an open call, plus further incomplete nodes until {@code
+     * maxActiveNodes} live nodes are working.
+     */
     Set<String> busy(RebuildPlan plan, Set<String> live, int most, Instant now) {
         Set<String> busy = new TreeSet<>(open.keySet());
         for (String target : plan.incomplete()) {
@@ -74,7 +82,7 @@ final class RebuildState {
         return busy;
     }
 
-    /** Whether a node may begin another call: not for a while after one has failed. */
+    /** Returns whether the node may start another call. It may not during the backoff after a failed call. */
     boolean mayBegin(String target, Instant now) {
         return !trouble(target).again().isAfter(now);
     }

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What stands in the way of a rebuild, in words. Pure. */
+/** Builds the messages that explain why a rebuild is delayed, stalled or failing. It performs no I/O. */
 final class RebuildWarnings {
 
     private RebuildWarnings() {}
 
-    /** One node's calls failed again and again. */
+    /** Returns a message if one node's calls have failed too many times in a row. */
     static Optional<String> hopeless(RebuildSnapshot scene, RebuildState state, RebuildSettings settings) {
         return scene.hostIds().keySet().stream()
                 .filter(target -> state.trouble(target).failures() >= settings.failures())
@@ -29,7 +29,10 @@ final class RebuildWarnings {
                         + state.trouble(target).cause());
     }
 
-    /** No byte has come in for so long that somebody must look: nothing but the end of a process ends such a stream. */
+    /**
+     * Returns a message if a stream has received nothing for longer than the stall timeout. An operator must then act,
+     * because only restarting a Cassandra process ends such a stream.
+     */
     static Optional<String> stalled(RebuildSnapshot scene, RebuildState state, RebuildSettings settings, Instant now) {
         return state.open().values().stream()
                 .filter(open -> scene.live().contains(open.call().target()))
@@ -51,7 +54,7 @@ final class RebuildWarnings {
                 + open.call().target() + "; the rest is then streamed again";
     }
 
-    /** What the rebuild waits for. */
+    /** Describes what the rebuild is waiting for, or returns empty if nothing delays it. */
     static Optional<String> words(
             RebuildSnapshot scene, RebuildPlan left, RebuildState state, Map<String, String> silent, Instant now) {
         List<String> worries = new ArrayList<>();

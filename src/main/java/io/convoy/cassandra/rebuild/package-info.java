@@ -1,6 +1,6 @@
 /**
- * Fills a new datacenter with everything that a quorum of the old one has. Nobody imports it: the container finds
- * what is in it.
+ * Rebuilds a new datacenter with all data that a quorum of the source datacenter holds. No other package imports this
+ * one; its step handlers are discovered through CDI.
  */
 @NullMarked
 package io.convoy.cassandra.rebuild;

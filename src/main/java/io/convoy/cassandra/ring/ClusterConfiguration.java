@@ -10,15 +10,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How a cluster's nodes are configured, and what kept Convoy from reading them. All maps of nodes are by address.
+ * The configuration of a cluster's nodes, and the failures that prevented Convoy from reading it. All maps of nodes are
+ * keyed by address.
  *
- * @param settings of each node that answered CQL
- * @param cqlFailures why the other nodes did not, with the layer that failed
- * @param jmxFailures the same for JMX
- * @param limitedRoles the datacenters of each role that may not use all of them
+ * @param settings the settings of each node that answered over CQL
+ * @param cqlFailures the reason why each other node did not answer, including the layer that failed
+ * @param jmxFailures the reason for each node that did not answer over JMX
+ * @param datacentersByRestrictedRole the permitted datacenters of each role that may not use all of them
  * @param tokens all Murmur3 tokens of the ring
- * @param ownPasswordMissing whether the server lacks the password for Convoy's own superuser
- * @param defaultRoleMissing whether the role {@code cassandra} was not found, in whatever state
+ * @param convoyPasswordMissing whether the server lacks the password for Convoy's own superuser
+ * @param defaultRoleMissing whether the role {@code cassandra} was not found at all, whether enabled or not
  */
 public record ClusterConfiguration(
         Map<String, EffectiveSettings> settings,
@@ -40,7 +41,7 @@ public record ClusterConfiguration(
         tokens = Set.copyOf(tokens);
     }
 
-    /** What most of these nodes have; unknown if none of them answered. */
+    /** Returns the settings that most of these nodes have, or unknown settings if none of them answered. */
     public EffectiveSettings commonSettings(List<Member> nodes) {
         return EffectiveSettings.commonOf(nodes.stream()
                 .map(node -> settings.get(node.address()))

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells which keyspaces still need a datacenter, and names what is lost if it leaves all the same. */
+/**
+ * Finds the keyspaces that still have replicas in a datacenter, and describes the data that would be lost if the
+ * datacenter were removed anyway.
+ */
 public final class DatacenterUse {
 
     private DatacenterUse() {}
@@ -36,12 +39,12 @@ public final class DatacenterUse {
                 .toList();
     }
 
-    /** Names the loss of whatever only this datacenter holds of one keyspace. */
+    /** Returns an objection that describes the loss of one keyspace's rows that only this datacenter holds. */
     public static StepObjection keyspaceLoss(String keyspace, String datacenter, String detail) {
         return StepObjection.loss("keyspace", keyspace + "@" + datacenter, detail);
     }
 
-    /** Names the loss of whatever only this datacenter holds. */
+    /** Returns an objection that describes the loss of all rows that only this datacenter holds. */
     public static StepObjection datacenterLoss(String datacenter) {
         return StepObjection.loss(
                 "datacenter",
@@ -49,13 +52,16 @@ public final class DatacenterUse {
                 "All rows that only " + datacenter + " holds, of every keyspace that still has replicas there.");
     }
 
-    /** Tells whether an operator has given up what only this datacenter holds of the keyspace. */
+    /** Returns whether an operator has accepted the loss of the keyspace's rows that only this datacenter holds. */
     public static boolean isAccepted(RunNotes notes, String keyspace, String datacenter) {
         return Stream.of(keyspaceLoss(keyspace, datacenter, ""), datacenterLoss(datacenter))
                 .anyMatch(loss -> Waiver.find(notes, loss.kind(), loss.name()).isPresent());
     }
 
-    /** Cassandra keeps system_auth in a datacenter as long as that has active nodes, and k8ssandra-operator some more. Others have copies. */
+    /**
+     * Returns whether the keyspace must keep its replicas in a datacenter until the nodes have left, while another
+     * datacenter has copies. Cassandra enforces this for system_auth, and k8ssandra-operator for some more keyspaces.
+     */
     private static boolean goesLast(String keyspace, Replication replication, boolean isOperated) {
         boolean isKept = isOperated ? Keyspace.isKeptByOperators(keyspace) : keyspace.equals(Keyspace.SYSTEM_AUTH);
         return isKept

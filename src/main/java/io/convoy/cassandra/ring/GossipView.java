@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What one node believes of all others. */
+/**
+ * One node's gossip view of the cluster: which nodes are up, and how much data each stores. Nodes are identified by
+ * address.
+ */
 public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
 
     static final GossipView BLIND = new GossipView(Set.of(), Map.of());
@@ -27,7 +30,7 @@ public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
         return new GossipView(Set.copyOf(node.liveNodes()), loads);
     }
 
-    /** The view of the first of these nodes that answers. */
+    /** Reads the view of the first of these nodes that answers over JMX. The view is empty if none answers. */
     public static GossipView ofAny(List<String> addresses, ClusterConnections link) {
         for (String address : addresses) {
             Optional<GossipView> view = tryOf(address, link);
@@ -46,7 +49,7 @@ public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
         }
     }
 
-    /** Whether any node answered JMX. If none did, an empty view says nothing about who is down. */
+    /** Returns whether any node answered over JMX. If none did, the empty view does not mean that nodes are down. */
     public boolean isKnown() {
         return !live.isEmpty();
     }
@@ -55,7 +58,7 @@ public record GossipView(Set<String> live, Map<String, ByteSize> loads) {
         return loads.getOrDefault(address, new ByteSize(0));
     }
 
-    // "114.43 KiB", or "512 bytes"
+    // Parses a size as Cassandra prints it, such as "114.43 KiB" or "512 bytes".
     private static ByteSize size(String text) {
         try {
             return ByteSize.parse(text.replace("bytes", "B"));

@@ -14,8 +14,11 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /**
- * The guardrails of one node that keep its tables: 4.1 knows the first, 5.0 all three. They bind neither superusers nor what
- * other nodes coordinate, and a restart of the node loses them.
+ * Reads and sets, over JMX, the guardrails that prevent dropping, truncating or altering tables on one node. Cassandra
+ * 4.1 supports only the first of the three; 5.0 supports all.
+ *
+ * <p>Guardrails do not apply to superusers or to requests that other nodes coordinate, and they are reset when the node
+ * restarts.
  */
 public final class Guardrails {
 
@@ -33,7 +36,7 @@ public final class Guardrails {
         return node.ask(this::look);
     }
 
-    /** Switches off what is on. */
+    /** Disables every supported schema operation on the node and returns the resulting state. */
     public NodeGuard enforce() {
         return node.ask(beans -> {
             for (String name : known(beans)) {

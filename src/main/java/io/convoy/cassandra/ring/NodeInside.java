@@ -9,7 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What a node's own tables tell of it; they are read on that very node. */
+/**
+ * The contents of one node's local system tables and views, read from that node itself.
+ *
+ * @param rebuiltKeyspaces the keyspaces for which the node lists ranges as already streamed
+ */
 record NodeInside(
         List<StreamPlan> running,
         List<String> repairing,
@@ -29,7 +33,7 @@ record NodeInside(
                 EffectiveSettings.of(views.settings()));
     }
 
-    /** In the words of people who know Cassandra. */
+    /** Describes the node's running streams and repairs in Cassandra's terms, such as "repair of orders". */
     List<String> activities() {
         List<String> activities = new ArrayList<>();
         running.stream()
@@ -42,7 +46,7 @@ record NodeInside(
         return activities;
     }
 
-    /** Older versions lack some of the views. */
+    /** Returns the rows of a view, or an empty list if the view is missing, as some are before Cassandra 4.1. */
     private static <T> List<T> where41(java.util.function.Supplier<List<T>> view) {
         try {
             return view.get();

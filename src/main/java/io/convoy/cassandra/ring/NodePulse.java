@@ -12,13 +12,13 @@ import java.util.Set;
 import javax.management.ObjectName;
 
 /**
- * What a node itself says within a moment.
+ * The status that one node reports about itself at one moment.
  *
- * @param mode Cassandra's OperationMode; empty where JMX is silent
- * @param streams those that run now, on either side
- * @param streamsFailure why the streams are unknown
- * @param movements addresses of the nodes that this one sees joining, leaving or moving
- * @param silence why JMX is silent
+ * @param mode Cassandra's OperationMode; empty if JMX does not answer
+ * @param streams the running streams, both incoming and outgoing
+ * @param streamsFailure the reason why the streams could not be read
+ * @param nodesInTransition the addresses of the nodes that this node sees joining, leaving or moving
+ * @param jmxFailure the reason why JMX does not answer; empty if it does
  */
 public record NodePulse(
         String mode,
@@ -51,7 +51,7 @@ public record NodePulse(
             // This includes a new node that refuses logins because its datacenter has no replica of system_auth yet.
             failure = Optional.of(String.valueOf(e.getMessage()));
         } catch (NodeRefusedException e) {
-            // No version before 4.1 has the view.
+            // Cassandra versions before 4.1 do not have the streaming view.
             failure = isIdleByJmx(address, link) ? Optional.empty() : Optional.of(e.objection());
         }
         return new NodePulse(mode, jmx.schemaVersion(), streams, failure, jmx.movements(), "");
@@ -61,7 +61,9 @@ public record NodePulse(
         return mode.isEmpty();
     }
 
-    /** No process listens, while its machine does answer. */
+    /**
+     * Returns whether the JMX connection was refused, which means that the machine is up but no process is listening.
+     */
     public boolean isRefused() {
         return isSilent() && silence.contains("refused");
     }

@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * One node as a node's own tables list it.
+ * A Cassandra node as {@code system.local} or {@code system.peers_v2} lists it.
  *
- * @param address the one by which its peers know it
- * @param cql where it serves clients
- * @param tokens how many it owns
+ * @param address the broadcast address, by which other nodes know it
+ * @param cqlEndpoint the address and port on which it serves clients
+ * @param tokenCount the number of tokens that it owns
  */
 public record Peer(
         String address,
@@ -49,7 +49,7 @@ public record Peer(
         return address.getHostAddress();
     }
 
-    // A node that is only just joining is listed before all is known of it.
+    // A joining node is listed before all of its columns are filled.
     private static String word(Row row, String column) {
         return Objects.requireNonNullElse(row.getString(column), "unknown");
     }

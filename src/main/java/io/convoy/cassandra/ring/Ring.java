@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The members of a cluster as one of its nodes lists them.
+ * The members of a Cassandra cluster as one of its nodes lists them.
  *
- * @param fingerprint another one as soon as a node owns other tokens, or stands elsewhere
+ * @param fingerprint a digest that changes whenever a node's host id, tokens, datacenter or rack changes
  */
 public record Ring(String clusterName, String partitioner, List<Peer> peers, String fingerprint) {
 
@@ -38,7 +38,7 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
         peers = peers.stream().sorted(Comparator.comparing(Peer::address)).toList();
     }
 
-    /** As any node sees it; from then on its members are asked at the addresses that it names. */
+    /** Reads the ring from any node, and registers the members' CQL endpoints for later connections. */
     public static Ring of(ClusterConnections link) {
         return of(link, link.anyCql());
     }
@@ -62,7 +62,7 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
                 fingerprint(Stream.concat(Stream.of(local), others.stream())));
     }
 
-    /** The Murmur3 tokens of each node, by its address; none with another partitioner. */
+    /** Reads the Murmur3 tokens of each node, by address. The map is empty for any other partitioner. */
     public static Map<String, List<Long>> readTokens(CqlNode node) {
         Row local = node.rows(LOCAL).get(0);
         Map<String, List<Long>> tokens = new TreeMap<>();
@@ -114,7 +114,7 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
         return peers.stream().collect(Collectors.toMap(Peer::address, Function.identity()));
     }
 
-    // Gossip writes a peer's columns one by one.
+    // Gossip writes a peer's columns one at a time, so a row may be incomplete.
     private static boolean isComplete(Row row) {
         return row.getInetAddress("native_address") != null && row.getUuid("host_id") != null;
     }

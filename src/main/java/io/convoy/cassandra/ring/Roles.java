@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The roles of a cluster and which of them are superusers, by themselves or through a role granted to them. */
+/** The roles of a Cassandra cluster. A role is a superuser either directly or through a role that is granted to it. */
 public record Roles(Map<String, Role> byName) {
 
     public Roles {
@@ -40,7 +40,7 @@ public record Roles(Map<String, Role> byName) {
         return new Roles(roles);
     }
 
-    /** The datacenters of each role that was given {@code ACCESS TO DATACENTERS}. */
+    /** Reads the permitted datacenters of each role that is restricted by {@code ACCESS TO DATACENTERS}. */
     public static Map<String, Set<String>> readDatacenterLimits(CqlNode node) {
         Map<String, Set<String>> limits = new TreeMap<>();
         for (Row row : node.rows("SELECT role, dcs FROM system_auth.network_permissions")) {

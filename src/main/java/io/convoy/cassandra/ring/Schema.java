@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The keyspaces of a cluster as one of its nodes knows them; those that Cassandra keeps for each node alone are left out. */
+/**
+ * Reads the keyspaces and tables of a cluster from one node. Cassandra's node-local keyspaces are omitted unless a
+ * method says otherwise.
+ */
 public final class Schema {
 
     private static final Set<String> COUNTED = Set.of(Replication.NETWORK_TOPOLOGY, Replication.SIMPLE);
@@ -36,14 +39,17 @@ public final class Schema {
                 .toList();
     }
 
-    /** How a keyspace is replicated; empty where it does not exist. */
+    /** Reads a keyspace's replication, or returns empty if the keyspace does not exist. */
     public static Optional<Replication> replication(CqlNode node, String keyspace) {
         return node.rows("SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = ?", keyspace).stream()
                 .map(Schema::replication)
                 .findFirst();
     }
 
-    /** Another one when a table of the keyspace was made, or was dropped, or both. */
+    /**
+     * Returns a digest of the keyspace's tables. It changes whenever a table is created, dropped, or dropped and
+     * created again.
+     */
     public static String tablesOf(CqlNode node, String keyspace) {
         return Digest.of(
                         node
@@ -57,7 +63,7 @@ public final class Schema {
                 .brief();
     }
 
-    /** The tables of a keyspace that hold counters. */
+    /** Reads the names of the keyspace's counter tables. */
     public static List<String> countersOf(CqlNode node, String keyspace) {
         return node
                 .rows("SELECT table_name, flags FROM system_schema.tables WHERE keyspace_name = ?", keyspace)
@@ -68,19 +74,22 @@ public final class Schema {
                 .toList();
     }
 
-    /** Tells whether a replica can miss a write to the keyspace without a hint and without a count; a counter update is never hinted. */
+    /**
+     * Returns whether a replica can miss a write to the keyspace without any hint or metric showing it. Counter
+     * updates, for example, are never hinted.
+     */
     public static boolean isPartlyUnhinted(CqlNode node, Keyspace keyspace) {
         return keyspace.mayLoseHints() || !countersOf(node, keyspace.name()).isEmpty();
     }
 
-    /** How each of them is replicated. */
+    /** Reads the replication of each keyspace, by name. */
     public static Map<String, Replication> replications(CqlNode node) {
         Map<String, Replication> replicated = new HashMap<>(allReplications(node));
         replicated.entrySet().removeIf(keyspace -> isOfOneNode(keyspace.getKey(), keyspace.getValue()));
         return replicated;
     }
 
-    /** The same of all keyspaces, those of each node alone too. */
+    /** Reads the replication of each keyspace, including the node-local ones. */
     public static Map<String, Replication> allReplications(CqlNode node) {
         return node.rows("SELECT keyspace_name, replication FROM system_schema.keyspaces").stream()
                 .collect(Collectors.toMap(row -> text(row, "keyspace_name"), Schema::replication));
@@ -94,7 +103,7 @@ public final class Schema {
     }
 
     private static Keyspace.Table table(Row row) {
-        // The column is there where some node has change data capture switched on.
+        // The column exists only if change data capture is enabled on some node.
         boolean captured = row.getColumnDefinitions().contains("cdc") && row.getBoolean("cdc");
         boolean view = row.getColumnDefinitions().contains("view_name");
         return new Keyspace.Table(
@@ -105,7 +114,10 @@ public final class Schema {
         return replication(Objects.requireNonNull(row.getMap("replication", String.class, String.class)));
     }
 
-    /** Reads {@code system_schema.keyspaces}. What counts no replicas per datacenter is told by the name of its strategy alone. */
+    /**
+     * Parses the {@code replication} column of {@code system_schema.keyspaces}. For a strategy whose replicas Convoy
+     * cannot count, the result holds only the strategy's name.
+     */
     static Replication replication(Map<String, String> row) {
         Map<String, String> options = new HashMap<>(row);
         String className = Objects.requireNonNull(options.remove("class"));
@@ -113,7 +125,7 @@ public final class Schema {
         if (!COUNTED.contains(strategy)) {
             return new Replication(strategy, Map.of());
         }
-        // "3/1" is three replicas, one of which keeps no data of its own once the others have been repaired.
+        // "3/1" means three replicas, one of which is transient: it drops its data once the others are repaired.
         if (options.values().stream().anyMatch(factor -> factor.contains("/"))) {
             return new Replication(strategy + " with transient replicas", Map.of());
         }
@@ -122,7 +134,10 @@ public final class Schema {
         return new Replication(strategy, factors);
     }
 
-    /** Add-ons have keyspaces of this kind too, which people must hear of. */
+    /**
+     * Returns whether this is one of Cassandra's own LocalStrategy keyspaces. Those of add-ons do not count, because
+     * the operator must be warned that they are not copied.
+     */
     static boolean isOfOneNode(String keyspace, Replication replication) {
         return replication.strategy().equals(Replication.LOCAL) && OF_CASSANDRA.contains(keyspace);
     }

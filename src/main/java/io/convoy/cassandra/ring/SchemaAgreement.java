@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Whether all nodes that are up hold one schema version, each asked itself. */
+/** Checks that all live nodes have the same schema version, by asking each node directly. */
 public final class SchemaAgreement {
 
     private final CassandraConnections links;
@@ -17,7 +17,7 @@ public final class SchemaAgreement {
         this.links = links;
     }
 
-    /** Who disagrees; empty when nobody does. */
+    /** Describes why schema agreement cannot be confirmed, or returns empty if all live nodes agree. */
     public Optional<String> disagreement(ClusterConnections link, Ring ring) {
         GossipView gossip = GossipView.ofAny(ring.addresses(), link);
         if (!gossip.isKnown()) {

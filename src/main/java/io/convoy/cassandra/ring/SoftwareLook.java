@@ -10,12 +10,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** Asks a node what it runs, before anything that only Cassandra knows is asked of it. */
+/** Identifies the software that a CQL server runs, before any Cassandra-specific query is sent to it. */
 public final class SoftwareLook {
 
     private SoftwareLook() {}
 
-    /** Throws an {@link UnreachableClusterException} that names the software, where Convoy cannot look at it. */
+    /**
+     * Verifies that the node runs software that Convoy can read.
+     *
+     * @throws UnreachableClusterException if it does not; the message names the software
+     */
     public static void expectCassandra(CqlNode node) {
         Row local = node.rows("SELECT * FROM system.local").get(0);
         Set<String> columns = StreamSupport.stream(local.getColumnDefinitions().spliterator(), false)
@@ -33,7 +37,7 @@ public final class SoftwareLook {
         });
     }
 
-    /** Of one column; nothing where the software has no such table. */
+    /** Returns the first column of the query's rows, or an empty set if the server has no such table. */
     private static Set<String> names(CqlNode node, String query) {
         try {
             return node.rows(query).stream()

@@ -12,7 +12,9 @@ import java.util.OptionalDouble;
 import java.util.concurrent.Executor;
 import javax.management.ObjectName;
 
-/** How fast nodes may send streams to another datacenter: several limits hold at once, and 0 is none. */
+/**
+ * Reads the limits on streaming to another datacenter. Several limits apply to a node at once, and 0 means unlimited.
+ */
 final class StreamLimits {
 
     private static final ObjectName STORAGE_SERVICE =
@@ -26,7 +28,10 @@ final class StreamLimits {
 
     private StreamLimits() {}
 
-    /** Bytes in a second of the slowest of these nodes; empty where none is limited, or none can tell (before 4.1). */
+    /**
+     * Returns the lowest limit of these nodes in bytes per second. The result is empty if no node is limited or none
+     * reports its limits, as before Cassandra 4.1.
+     */
     static Optional<ByteSize> lowest(Collection<String> nodes, ClusterConnections link, Executor threads) {
         OptionalDouble lowest = NodeAnswers.ask(nodes, node -> lowest(node, link), threads).given().values().stream()
                 .flatMapToDouble(OptionalDouble::stream)

@@ -11,18 +11,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A running Cassandra cluster as Convoy sees it at one moment: everything that planning and preflight judge by.
+ * A snapshot of a running Cassandra cluster, with everything that planning and the preflight checks need.
  *
- * @param clusterName Cassandra's own {@code cluster_name}
- * @param partitioner its simple class name
- * @param snitch the configured {@code endpoint_snitch}, never the dynamic one that wraps it; its simple class name
- * @param schemaVersions addresses by the schema version that they hold; unreachable nodes under {@code UNREACHABLE}
- * @param superusers roles with SUPERUSER that can log in
- * @param clients who is connected, node by node
- * @param habits at which consistency levels they work
- * @param data of each keyspace on all nodes that answered
- * @param streamLimit how many bytes a node may send to another datacenter in a second, where that is limited
- * @param wholeFiles whether some node copies files as they are, without looking into them
+ * @param clusterName Cassandra's {@code cluster_name}
+ * @param partitioner the partitioner's simple class name
+ * @param snitch the simple class name of the configured {@code endpoint_snitch}, never of the dynamic snitch that wraps
+ *     it
+ * @param schemaVersions the node addresses for each schema version; unreachable nodes are listed under {@code
+ *     UNREACHABLE}
+ * @param superusers the superuser roles that can log in
+ * @param clients the client connections of all nodes
+ * @param habits the consistency levels and transactions that the clients use
+ * @param sizeByKeyspace the size of each keyspace, summed over the nodes that answered
+ * @param streamLimit the bytes per second that a node may stream to another datacenter, if there is a limit
+ * @param streamsEntireSstables whether any node streams whole SSTables without parsing them
  */
 public record Topology(
         String clusterName,
@@ -74,7 +76,7 @@ public record Topology(
         clients = List.copyOf(clients);
     }
 
-    /** The same cluster with other members and keyspaces. */
+    /** Returns a copy of this topology with other members and keyspaces. */
     public Topology changed(List<Member> others, List<Keyspace> replicated) {
         return new Topology(
                 clusterName,

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Looks at a running cluster, at all nodes at the same time. A node that does not answer leaves gaps, never an error: only
- * when no node answers is there nothing to see.
+ * Reads the {@link Topology} of a running cluster from all nodes in parallel. A node that does not answer leaves gaps
+ * in the result; the read fails only if no node answers.
  */
 @Singleton
 public final class TopologyObserver implements TopologySource {
@@ -95,7 +95,7 @@ public final class TopologyObserver implements TopologySource {
         try {
             return Roles.readDatacenterLimits(node);
         } catch (NodeRefusedException e) {
-            // The step that extends them reads them again, as Convoy's own superuser.
+            // The step that extends these roles reads them again as Convoy's own superuser.
             return Map.of();
         }
     }
@@ -127,7 +127,10 @@ public final class TopologyObserver implements TopologySource {
                 seen.map(NodeInside::memory).orElse(List.of()));
     }
 
-    /** Asked of each node itself: what peers tell of each other lags behind. */
+    /**
+     * Groups the nodes by the schema version that each reports itself. The versions that nodes gossip about each other
+     * lag behind.
+     */
     static Map<String, List<String>> schemaVersions(Ring ring, NodeAnswers<Vitals> vitals) {
         Map<String, List<String>> versions = new TreeMap<>();
         for (String address : ring.addresses()) {
@@ -154,7 +157,10 @@ public final class TopologyObserver implements TopologySource {
         return clients;
     }
 
-    /** JMX names only the dynamic snitch, which by default wraps the configured one. */
+    /**
+     * Takes the snitch from the nodes' settings. JMX reports only the dynamic snitch, which by default wraps the
+     * configured one.
+     */
     private static String snitch(NodeAnswers<NodeInside> inside) {
         return EffectiveSettings.commonOf(inside.given().values().stream()
                         .map(NodeInside::settings)
@@ -167,7 +173,7 @@ public final class TopologyObserver implements TopologySource {
         try {
             return Roles.read(node);
         } catch (NodeRefusedException e) {
-            // Not a superuser, or no replica of system_auth is up.
+            // The login is not a superuser, or no replica of system_auth is up.
             return new Roles(Map.of());
         }
     }

@@ -2,9 +2,9 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.inventory.model.Cluster;
 
-/** Looks at running Cassandra clusters. */
+/** Reads the topology of running Cassandra clusters. */
 public interface TopologySource {
 
-    /** The cluster as it is now; throws {@code UnreachableClusterException} where nothing of it answers. */
+    /** Returns the cluster's current topology. Throws {@code UnreachableClusterException} if no node answers. */
     Topology observe(Cluster cluster);
 }

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reports each node's own guardrails instead of those that a schema freeze has set. A plan made during a freeze would otherwise order
- * new nodes that refuse drops for ever.
+ * A topology source that reports each node's original guardrails instead of those that a schema freeze has set. A plan
+ * made during a freeze would otherwise order new nodes that permanently refuse to drop tables.
  */
 @Singleton
 @Alternative
@@ -69,7 +69,10 @@ final class UnfrozenTopologySource implements TopologySource {
                 seen.defaultRoleMissing());
     }
 
-    /** For example, {@code AlterTableEnabled} is {@code alter_table_enabled} in {@code cassandra.yaml}. */
+    /**
+     * Converts a JMX attribute name to its {@code cassandra.yaml} key, such as {@code AlterTableEnabled} to {@code
+     * alter_table_enabled}.
+     */
     private static String toYamlKey(String attribute) {
         return attribute.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
     }

@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a node's JMX tells of it.
+ * The status that a node reports over JMX.
  *
  * @param mode Cassandra's OperationMode
- * @param schemaVersion the one that it holds
- * @param diskFree free space on its data directories, where they are on the machine that Convoy runs on: no bean tells it
+ * @param schemaVersion the node's schema version
+ * @param diskFree the smallest free space among its data directories; known only if the node runs on Convoy's own
+ *     machine, because no MBean reports it
  */
 record Vitals(String mode, String schemaVersion, Optional<ByteSize> diskFree) {
 

@@ -1,4 +1,7 @@
-/** Who is in a cluster's ring, and which of them hold what. Its doors are {@link Ring} and {@link Topology}. */
+/**
+ * Reads the members, schema, roles and configuration of a Cassandra cluster. The main types are {@link Ring} and {@link
+ * Topology}.
+ */
 @NullMarked
 package io.convoy.cassandra.ring;
 

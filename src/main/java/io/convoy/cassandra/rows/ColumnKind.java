@@ -9,7 +9,10 @@ record ColumnKind(String name, String kind, String type, boolean descending) {
         return kind.equals(wanted);
     }
 
-    /** Old tables with compact storage have one that never holds anything. */
+    /**
+     * Returns false for the column of type {@code empty} that old COMPACT STORAGE tables have, which never holds a
+     * value.
+     */
     boolean hasValue() {
         return !type.equals("empty");
     }
@@ -21,7 +24,10 @@ record ColumnKind(String name, String kind, String type, boolean descending) {
         return new DataColumn(name, place, "writetime", !type.equals("counter"));
     }
 
-    /** Collections and types of the users' own that are not frozen: each element is written by itself. */
+    /**
+     * Returns whether the column is a non-frozen collection or user-defined type, whose elements are written as
+     * separate cells.
+     */
     private boolean isOfManyCells() {
         return type.startsWith("list<") || type.startsWith("set<") || type.startsWith("map<") || isUserDefined();
     }

@@ -5,24 +5,29 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column outside of the key, and where a row has its value, then its write time and its TTL.
+ * A non-key column of a compared table, and its position in a row that was read.
  *
- * @param clock the function that tells when it was written; empty where Cassandra does not say
- * @param single whether it is one cell, so that the later write has won; a collection has many, and counters are added up
+ * @param position the index of its value; its write time and TTL follow at the next two indexes
+ * @param writeTimeFunction the CQL function that returns its write time; empty if Cassandra has none for this column
+ * @param lastWriteWins whether it is a single cell in which the later write wins; false for collections, which have
+ *     many cells, and for counters, which are summed
  */
 record DataColumn(String name, int place, String clock, boolean single) {
 
-    /** The write time of what is not there: earlier than any other. */
+    /** The write time of a missing value, which is earlier than any real one. */
     static final long NEVER = Long.MIN_VALUE;
 
-    /** Two nodes' clocks, and two pages, are no further apart. */
+    /** The tolerance for TTLs. It covers the clock skew between two nodes and the time between reading two pages. */
     private static final int TTL_SECONDS = 60;
 
     boolean timed() {
         return !clock.isEmpty();
     }
 
-    /** How many columns of the statement are about it. */
+    /**
+     * Returns how many columns the SELECT statement has for this column: the value, plus write time and TTL if
+     * available.
+     */
     int width() {
         return timed() ? 3 : 1;
     }
@@ -47,7 +52,10 @@ record DataColumn(String name, int place, String clock, boolean single) {
                 && expiresAlike(ttl(one), ttl(other));
     }
 
-    /** Seconds, or a list of them with their lengths: every word may be off by a little. */
+    /**
+     * Compares two serialised TTLs, each either a number of seconds or a list of such numbers with length prefixes.
+     * Every 32-bit word may differ by the tolerance.
+     */
     private static boolean expiresAlike(@Nullable ByteBuffer one, @Nullable ByteBuffer other) {
         if (one == null || other == null || one.remaining() != other.remaining()) {
             return one == null && other == null;

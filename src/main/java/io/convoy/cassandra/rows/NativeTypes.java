@@ -2,7 +2,7 @@ package io.convoy.cassandra.rows;
 
 import java.util.Set;
 
-/** What CQL calls its own simple types. */
+/** The names of CQL's built-in scalar types. */
 final class NativeTypes {
 
     static final Set<String> ALL = Set.of(

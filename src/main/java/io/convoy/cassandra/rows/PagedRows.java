@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * What several queries answer, one after the other. The next page is on its way while one is read, and has as many rows as fit
- * into about a megabyte.
+ * Iterates over the rows of several queries in sequence. It prefetches the next page while the current one is read, and
+ * sizes pages to about one megabyte.
  */
 final class PagedRows implements Iterator<RowValues> {
 
@@ -33,9 +33,9 @@ final class PagedRows implements Iterator<RowValues> {
     private Iterator<Row> page = Collections.emptyIterator();
 
     /**
-     * Asks for the first page.
+     * Creates the iterator and requests the first page.
      *
-     * @param growing whether later pages may be larger than the first
+     * @param adaptPageSize whether later pages may be larger than the first
      */
     PagedRows(CqlSession session, List<BoundStatement> queries, int pageSize, boolean growing) {
         this.session = session;

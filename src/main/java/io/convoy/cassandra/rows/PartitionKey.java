@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The values of a partition's key, as bytes; ordered as Cassandra orders partitions of one token. */
+/**
+ * The values of a partition key as hexadecimal bytes. The natural order is the one in which Cassandra sorts partitions
+ * that have the same token.
+ */
 record PartitionKey(List<String> hexValues) implements Comparable<PartitionKey> {
 
     PartitionKey {
@@ -19,7 +22,7 @@ record PartitionKey(List<String> hexValues) implements Comparable<PartitionKey> 
                 .toList());
     }
 
-    /** Of {@link #toString}: by this name JSON finds it. */
+    /** Parses the format of {@link #toString}. Jackson finds this method by its name. */
     static PartitionKey fromString(String text) {
         return new PartitionKey(List.of(text.split("\\.", -1)));
     }

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a quorum of one datacenter reads of a table with what a quorum of the other reads at the same moment: row by row,
- * with write times and TTLs. What is a difference, and what only moves, {@link Suspect} says.
+ * Compares a table between two datacenters row by row, including write times and TTLs. Both datacenters are read at
+ * LOCAL_QUORUM at the same moment. {@link SuspectRow} distinguishes a real difference from a write that is still in
+ * flight.
  */
 public final class RowComparison {
 
@@ -25,19 +26,22 @@ public final class RowComparison {
         this.shape = shape;
     }
 
-    /** Empty where the table has been dropped. */
+    /** Creates the comparison of a table, or returns empty if the table has been dropped. */
     public static Optional<RowComparison> of(CqlNode node, String keyspace, String table) {
         return TableShape.read(node, keyspace, table).map(RowComparison::new);
     }
 
-    /** Looks at the suspects again, then compares on until the stretch's end or the deadline; a failure costs one page. */
+    /**
+     * Rechecks the suspect rows, then continues the comparison until the end of the subrange or the deadline. A failed
+     * read loses at most one page of progress.
+     */
     public StretchProgress advance(
             StretchProgress before, Stretch stretch, CqlNode left, CqlNode right, Instant now, long deadlineNanos) {
         Sides sides = new Sides(new RowReader(left.session(), shape), new RowReader(right.session(), shape));
         return advance(before, stretch, sides, now, deadlineNanos);
     }
 
-    /** Where the two datacenters are read. */
+    /** The readers of the two datacenters. */
     record Sides(RowSource left, RowSource right) {}
 
     StretchProgress advance(StretchProgress before, Stretch stretch, Sides sides, Instant now, long deadlineNanos) {
@@ -50,7 +54,10 @@ public final class RowComparison {
         }
     }
 
-    /** Several times at once: what is written hundreds of times a second is the same on both sides only now and then. */
+    /**
+     * Rechecks the suspect rows several times in a row. A row that is written hundreds of times per second is only
+     * occasionally equal in both datacenters.
+     */
     private Map<RowKey, Suspect> again(Map<RowKey, Suspect> suspects, Sides sides, Instant now) {
         Map<RowKey, Suspect> remaining = suspects;
         for (int time = 0; time < TIMES && !remaining.isEmpty(); time++) {
@@ -72,7 +79,10 @@ public final class RowComparison {
         return remaining;
     }
 
-    /** A connection carries only so many questions at a time. */
+    /**
+     * Waits for the pending rechecks. They run in batches, because a connection carries only a limited number of
+     * concurrent requests.
+     */
     private static void await(Map<RowKey, CompletableFuture<Optional<Suspect>>> asked, Map<RowKey, Suspect> remaining) {
         asked.forEach((key, answer) -> PagedRows.arrived(answer).ifPresent(still -> remaining.put(key, still)));
         asked.clear();
@@ -110,7 +120,7 @@ public final class RowComparison {
         }
     }
 
-    /** What was seen since the last look. */
+    /** The results that one poll's scan has accumulated. */
     private final class Scan {
 
         private final StretchProgress from;
@@ -139,7 +149,10 @@ public final class RowComparison {
             }
         }
 
-        /** However slow a page is, a look gets further. */
+        /**
+         * Returns whether the scan has passed at least one resume point. The deadline applies only after that, so every
+         * poll makes progress even if a page is slow.
+         */
         boolean hasMoved() {
             return last != null;
         }

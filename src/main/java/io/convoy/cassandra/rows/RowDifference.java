@@ -9,18 +9,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In what two sides differ about one row, at one moment. Pure.
+ * The differences between two datacenters' versions of one row at one moment.
  *
- * @param claims what one side shows and the other lacks, the one written first in front
+ * @param mismatches the values that one side has and the other lacks, oldest write first
  */
 record RowDifference(List<Claim> claims) {
 
     /**
-     * One column, or the row itself, of which the sides have different versions.
+     * A column, or the existence of the row itself, in which the two sides differ.
      *
-     * @param text its name, a colon, and something that is the same as long as nothing changes about it
-     * @param ahead when the newer version was written
-     * @param behind when the older one was; {@link DataColumn#NEVER} where only sameness would settle it
+     * @param signature the column name, a colon, and a text that stays the same for as long as the mismatch does
+     * @param newerWriteTime the write time of the newer version
+     * @param olderWriteTime the write time of the older version; {@link DataColumn#NEVER_WRITTEN} if only equality can
+     *     resolve the mismatch
      */
     record Claim(String text, long ahead, long behind) {}
 
@@ -28,7 +29,7 @@ record RowDifference(List<Claim> claims) {
         claims = claims.stream().sorted(Comparator.comparingLong(Claim::ahead)).toList();
     }
 
-    /** Empty where both sides have the same values, write times and TTLs. */
+    /** Compares the two versions of a row. The result is empty if their values, write times and TTLs are equal. */
     static Optional<RowDifference> of(RowPair pair, List<DataColumn> columns) {
         List<Claim> claims = new ArrayList<>();
         for (DataColumn column : columns) {
@@ -53,7 +54,8 @@ record RowDifference(List<Claim> claims) {
             return new Claim(column.name() + ":" + Digest.of(versions).brief(), ahead, DataColumn.NEVER);
         }
         String side = one < other ? "left" : "right";
-        // Where the side that lags has nothing, it may have been told to delete: then the other one's version matters.
+        // If the lagging side has no value, it may have received a deletion. The signature then depends on the other
+        // side's write time.
         return new Claim(
                 column.name() + ":" + side + (behind == DataColumn.NEVER ? " lacks " + ahead : " has " + behind),
                 ahead,
@@ -78,12 +80,12 @@ record RowDifference(List<Claim> claims) {
         return claims.get(0);
     }
 
-    /** Up to when everything has arrived on both sides. */
+    /** Returns the write time up to which all writes have reached both sides. */
     long arrivedUntil() {
         return claims.stream().mapToLong(Claim::behind).min().orElseThrow();
     }
 
-    /** When the newest thing was written that one side lacks. */
+    /** Returns the write time of the newest value that one side lacks. */
     long newest() {
         return claims.stream().mapToLong(Claim::ahead).max().orElseThrow();
     }

@@ -3,10 +3,10 @@ package io.convoy.cassandra.rows;
 import java.util.List;
 
 /**
- * Where a row stands in its table.
+ * The primary key of a row.
  *
- * @param clustering its clustering values in hexadecimal digits; none for a table without such columns, and for the part of a
- *     partition that all its rows share (static columns)
+ * @param clustering the clustering values in hexadecimal; empty for a table without clustering columns and for a
+ *     partition's static columns
  */
 record RowKey(PartitionKey partition, List<String> clustering) implements Comparable<RowKey> {
 
@@ -16,7 +16,7 @@ record RowKey(PartitionKey partition, List<String> clustering) implements Compar
         clustering = List.copyOf(clustering);
     }
 
-    /** Of {@link #toString}: by this name JSON finds it. */
+    /** Parses the format of {@link #toString}. Jackson finds this method by its name. */
     static RowKey fromString(String text) {
         int row = text.indexOf(ROW);
         return row < 0
@@ -26,7 +26,7 @@ record RowKey(PartitionKey partition, List<String> clustering) implements Compar
                         List.of(text.substring(row + 1).split("\\.", -1)));
     }
 
-    /** Some order that does not change. */
+    /** Compares keys in an arbitrary but stable order. */
     @Override
     public int compareTo(RowKey other) {
         return toString().compareTo(other.toString());

@@ -10,13 +10,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two sides' rows in step. Partitions have an order that anybody can tell; within one only Cassandra knows it, for it depends on
- * types. But both sides have the same: once they agree on a row, whatever came before it on one side alone is missing on the
- * other. Pure.
+ * Merges the rows of two datacenters into pairs with the same key.
+ *
+ * <p>The order of partitions can be computed here, but the order of rows within a partition depends on the column types
+ * and is known only to Cassandra. Both sides use the same order, however. Once a row matches, any earlier unmatched row
+ * on one side must be missing on the other.
  */
 final class RowMerge implements Iterator<RowPair> {
 
-    /** So many rows wait for their counterpart; more than that are told as if they had none, which the next look corrects. */
+    /**
+     * The maximum number of rows that wait for a counterpart. Older rows are emitted as unmatched, and the later
+     * recheck corrects any false alarm.
+     */
     private static final int WINDOW = 200;
 
     private final TableShape shape;
@@ -26,7 +31,7 @@ final class RowMerge implements Iterator<RowPair> {
     private Optional<PartitionKey> begun;
     private @Nullable RowValues partition;
 
-    /** One side's rows, and those without a counterpart so far. */
+    /** The remaining rows of one datacenter, and the rows already taken that have no counterpart yet. */
     private final class Side {
 
         private final Iterator<RowValues> rows;
@@ -61,7 +66,12 @@ final class RowMerge implements Iterator<RowPair> {
         }
     }
 
-    /** @param begun the partition in whose midst the rows begin: what its rows share has been told */
+    /**
+     * Creates the merge.
+     *
+     * @param resumedPartition the partition in the middle of which the rows start; its static columns have already been
+     *     emitted
+     */
     RowMerge(TableShape shape, Iterator<RowValues> left, Iterator<RowValues> right, Optional<PartitionKey> begun) {
         this.shape = shape;
         this.begun = begun;
@@ -103,7 +113,7 @@ final class RowMerge implements Iterator<RowPair> {
         }
     }
 
-    /** As they are for nearly every row. */
+    /** Returns whether the next rows of both sides have the same key, which is true for nearly every row. */
     private boolean areInStep(RowValues present) {
         RowValues one = left.next;
         RowValues other = right.next;
@@ -131,7 +141,7 @@ final class RowMerge implements Iterator<RowPair> {
         }
     }
 
-    /** A partition may have shared columns and no row. */
+    /** Skips the placeholder row of a partition that has static columns but no rows. */
     private void skipEmpty(Side side, RowValues present) {
         if (side.next != null && side.isIn(present) && shape.isWithoutRow(side.next)) {
             side.take();
@@ -153,7 +163,8 @@ final class RowMerge implements Iterator<RowPair> {
             ready.add(side == left ? pair(row, counterpart) : pair(counterpart, row));
             before.clear();
         } else if (other.waiting.isEmpty() && !other.isIn(present)) {
-            // Rows that still wait come before this one, and nobody would go back to them.
+            // Unmatched rows precede this one and must be emitted first, because a resumed scan would not return to
+            // them.
             side.waiting.forEach(missing -> tellAlone(side, missing, false));
             side.waiting.clear();
             tellAlone(side, row, true);

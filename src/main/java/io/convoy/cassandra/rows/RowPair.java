@@ -3,10 +3,10 @@ package io.convoy.cassandra.rows;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The same row as both sides have it; one of them may lack it.
+ * The versions of one row in the two datacenters; one of them may be null.
  *
- * @param shared whether it stands for what all rows of its partition share
- * @param settled whether everything before it has been told too, so that one may go on behind it
+ * @param staticRow whether the pair represents the static columns of its partition
+ * @param resumable whether all earlier rows have been emitted too, so that a scan can resume after this one
  */
 record RowPair(@Nullable RowValues left, @Nullable RowValues right, boolean shared, boolean settled) {
 

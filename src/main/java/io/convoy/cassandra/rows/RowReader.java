@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Reads a table as the clients of one datacenter would: at LOCAL_QUORUM, through one of its nodes. */
+/** Reads a table in the same way as one datacenter's clients: at LOCAL_QUORUM, through one of its nodes. */
 final class RowReader implements RowSource {
 
     private static final Duration LIMIT = Duration.ofSeconds(12);
@@ -31,7 +31,10 @@ final class RowReader implements RowSource {
         this.statements = new TableStatements(shape);
     }
 
-    /** In smaller pages where it could not be read before: a page has a time to be read in, and a limit of tombstones. */
+    /**
+     * Returns the remaining rows of the subrange. The page size is halved for each previous failure, because each page
+     * is subject to a timeout and a tombstone limit.
+     */
     @Override
     public Iterator<RowValues> rows(Stretch stretch, StretchProgress from) {
         List<BoundStatement> queries = new ArrayList<>();
@@ -41,7 +44,10 @@ final class RowReader implements RowSource {
         return new PagedRows(session, queries, Math.max(1, FIRST_PAGE >> from.failures()), from.failures() == 0);
     }
 
-    /** What comes behind this row and is not behind its token: the rest of its partition, and other partitions with that token. */
+    /**
+     * Returns the queries for the rows that follow this row but have the same token: the rest of its partition, and
+     * later partitions with that token.
+     */
     private List<BoundStatement> restOfToken(RowKey last, long token) {
         List<BoundStatement> queries = new ArrayList<>();
         if (shape.isClustered() && last.clustering().isEmpty()) {
@@ -92,7 +98,7 @@ final class RowReader implements RowSource {
         return statement;
     }
 
-    /** The driver prepares a query once for each session. */
+    /** Prepares and binds a query. The driver caches prepared statements for each session. */
     private BoundStatement prepared(String query) {
         try {
             return session.prepare(query)

@@ -4,12 +4,21 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What one side reads of a table. Both methods ask at once and answer later, so that both sides can be asked at the same moment. */
+/**
+ * Reads a table in one datacenter. Both methods send their request without waiting for the response, so that two
+ * datacenters can be read at the same moment.
+ */
 interface RowSource {
 
-    /** The rows of a stretch, in Cassandra's own order, from where the comparison has come to. */
+    /**
+     * Returns the rows of a token subrange in Cassandra's order, starting after the position that the comparison has
+     * reached.
+     */
     Iterator<RowValues> rows(Stretch stretch, StretchProgress from);
 
-    /** One row as it is now; for the key of what a partition's rows share, any of its rows. */
+    /**
+     * Reads the current version of one row. For the key of a partition's static columns, it returns any row of the
+     * partition.
+     */
     CompletionStage<Optional<RowValues>> row(RowKey key);
 }

@@ -3,7 +3,7 @@ package io.convoy.cassandra.rows;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One row as it was read: the bytes of what its table's statement selects, in that order. */
+/** One row as it was read: the raw bytes of each selected column, in the order of the SELECT statement. */
 @FunctionalInterface
 interface RowValues {
 

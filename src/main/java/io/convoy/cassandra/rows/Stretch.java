@@ -6,13 +6,18 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Tokens of Murmur3 behind one and up to another that is not smaller. */
+/**
+ * A range of Murmur3 tokens that does not wrap around the ring.
+ *
+ * @param after the exclusive start
+ * @param until the inclusive end, which is not smaller than the start
+ */
 public record Stretch(long after, long until) {
 
-    /** An eighth of the ring: a table is read in several places at the same time. */
+    /** One eighth of the ring, so that several parts of a table can be read in parallel. */
     private static final long LONGEST = 1L << 61;
 
-    /** The same tokens in as few stretches as possible, none of which is too long. */
+    /** Converts token ranges to as few subranges as possible, none of which is wider than one eighth of the ring. */
     public static List<Stretch> of(Collection<TokenRange> ranges) {
         List<Stretch> joined = new ArrayList<>();
         for (Stretch next : sorted(ranges)) {
@@ -54,7 +59,7 @@ public record Stretch(long after, long until) {
         return parts;
     }
 
-    /** How much of it lies before this token. */
+    /** Returns the fraction of this subrange that lies before the token. */
     double share(long token) {
         return ((double) token - after) / ((double) until - after);
     }

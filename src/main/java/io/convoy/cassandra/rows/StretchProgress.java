@@ -8,14 +8,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * How far the rows of a stretch have been compared.
+ * The progress of the row comparison in one token subrange.
  *
- * @param token of the partition under way
- * @param last the row behind which to go on; empty at the beginning
- * @param rows how many were read
- * @param failures how often in a row it could not be read
- * @param trouble why, the last time
- * @param suspects rows that were not the same when last looked at
+ * @param token the token of the partition being compared
+ * @param last the row after which the scan resumes; empty at the start
+ * @param rows the number of rows read
+ * @param ended whether the scan has reached the end of the subrange
+ * @param failures the number of consecutive failed reads
+ * @param lastFailure the reason for the latest failed read
+ * @param suspects the rows that differed when they were last read
  */
 public record StretchProgress(
         long token,
@@ -26,10 +27,13 @@ public record StretchProgress(
         String trouble,
         Map<RowKey, Suspect> suspects) {
 
-    /** With so many suspects it is decided about these first. */
+    /** The number of suspect rows at which the scan pauses until they are resolved. */
     static final int MOST_SUSPECTS = 50;
 
-    /** Rows that never rest are left behind, but each look reads them again: so many are too many. */
+    /**
+     * The limit on all suspect rows. Constantly changing rows do not count towards {@link #MAX_SUSPECTS}, but every
+     * poll must read them again.
+     */
     static final int MOST_RESTLESS = 500;
 
     private static final int MOST_FAILURES = 8;
@@ -46,12 +50,12 @@ public record StretchProgress(
         return new StretchProgress(token, last, rows, ended, failures, trouble, present);
     }
 
-    /** It could not be read once more. */
+    /** Returns this progress with one more failed read. */
     public StretchProgress failed(String why) {
         return new StretchProgress(token, last, rows, ended, failures + 1, why, suspects);
     }
 
-    /** A person has helped, or another attempt shall. */
+    /** Resets the failure count, after a successful read or before the step is retried. */
     public StretchProgress triedAnew() {
         return new StretchProgress(token, last, rows, ended, 0, "", suspects);
     }
@@ -60,7 +64,7 @@ public record StretchProgress(
         return room() <= 0;
     }
 
-    /** How many more suspects there may be. */
+    /** Returns how many more suspect rows the scan may add. */
     int room() {
         int restless =
                 (int) suspects.values().stream().filter(Suspect::isRestless).count();
@@ -75,18 +79,21 @@ public record StretchProgress(
         return failures >= MOST_FAILURES;
     }
 
-    /** Nothing is to be found out any more but whether somebody repairs it, or stops writing to it. */
+    /**
+     * Returns whether further polls can learn nothing new, unless an operator repairs the rows or the clients stop
+     * writing to them.
+     */
     public boolean isAtRest() {
         boolean isToldSoFar = suspects.values().stream().allMatch(one -> one.isDifferent() || one.isRestless());
         return isUnreadable() || (isToldSoFar && (ended || isFull()));
     }
 
-    /** Nobody has read any of it. */
+    /** Returns whether the scan of the subrange has not started. */
     public boolean isUntouched() {
         return equals(notBegun());
     }
 
-    /** Tokens of partitions with rows that differ. */
+    /** Returns the tokens of the partitions that have confirmed differences. */
     public Stream<Long> differentTokens() {
         return suspects.values().stream()
                 .filter(Suspect::isDifferent)
@@ -94,12 +101,12 @@ public record StretchProgress(
                 .distinct();
     }
 
-    /** Keys of rows that differ, whatever is written to them. */
+    /** Returns the keys of the rows that are confirmed to differ, independently of ongoing writes. */
     public List<String> different() {
         return keys(true);
     }
 
-    /** Keys of rows that change all the time, so that nobody can say whether they differ. */
+    /** Returns the keys of the rows that change too often to determine whether they differ. */
     public List<String> restless() {
         return keys(false);
     }

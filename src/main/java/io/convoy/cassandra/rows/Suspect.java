@@ -5,28 +5,31 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A row that was not the same on both sides when last looked at. Writes reach the two sides at different moments, so it is looked
- * at again. Pure.
+ * A row that differed between the two datacenters when it was last read. Writes reach the datacenters at different
+ * times, so the row is rechecked.
  *
  * <ol>
- *   <li>It is done with as soon as both sides are the same, or both have something newer than what one of them lacked at first:
- *       a row that never rests is compared all the same.
- *   <li>It is different only when one thing about it stays as it is for three looks, {@link #SETTLED} apart: whatever one side
- *       showed at the first had reached the other at the second, or was deleted; and such a deletion had come back at the third.
+ * <li>The row is cleared as soon as both sides are equal, or both have data newer than what one of them lacked at
+ * first. A row that is written constantly can therefore still be compared.
+ * <li>The row counts as different only if the same mismatch is seen three times, {@link #CONFIRMATION_INTERVAL} apart.
+ * A write seen in the first read would have reached the other side by the second unless it was deleted, and such a
+ * deletion would have reached the first side by the third.
  * </ol>
  *
- * No clock but Convoy's own is relied on, for clients may write with whatever time they like.
+ * <p>Only Convoy's own clock is used for these intervals, because clients may write with arbitrary timestamps.
  *
- * @param token of its partition
- * @param claim what stays as it is
- * @param newest the write time of the newest thing that one side lacked at first
- * @param since when it was first looked at
- * @param counted when its claim was last counted
- * @param looks at which the claim was the same
+ * @param token the token of the row's partition
+ * @param mismatch the signature of the mismatch that is being tracked
+ * @param newest the write time of the newest value that one side lacked at first
+ * @param since the time of the first read
+ * @param lastConfirmedAt the time at which the mismatch was last counted
+ * @param confirmations the number of counted reads that showed the same mismatch
  */
 record Suspect(long token, String claim, long newest, Instant since, Instant counted, int looks) {
 
-    /** By then a write has reached every replica that is up: Cassandra itself gives one up after two seconds. */
+    /**
+     * The time within which a write reaches every live replica. Cassandra itself times a write out after two seconds.
+     */
     static final Duration SETTLED = Duration.ofSeconds(10);
 
     private static final int ENOUGH = 3;
@@ -36,7 +39,7 @@ record Suspect(long token, String claim, long newest, Instant since, Instant cou
         return new Suspect(token, seen.oldest().text(), seen.newest(), now, now, 1);
     }
 
-    /** After another look; empty where nothing is left of the suspicion. */
+    /** Applies the result of a recheck. The result is empty if the row is no longer suspect. */
     Optional<Suspect> after(Optional<RowDifference> seen, Instant now) {
         return seen.filter(difference ->
                         difference.arrivedUntil() < newest || difference.arrivedUntil() == DataColumn.NEVER)
@@ -52,7 +55,7 @@ record Suspect(long token, String claim, long newest, Instant since, Instant cou
                 : new Suspect(token, claim, newest, since, now, looks + 1);
     }
 
-    /** What it is about, for people: a column, or the row itself. */
+    /** Returns the name of the differing column, or "the row itself", for messages. */
     String subject() {
         return claim.substring(0, claim.lastIndexOf(':'));
     }
@@ -61,7 +64,10 @@ record Suspect(long token, String claim, long newest, Instant since, Instant cou
         return looks >= ENOUGH;
     }
 
-    /** It has changed too often for anybody to say. What was the same at two looks is told by the third. */
+    /**
+     * Returns whether the mismatch has kept changing for so long that no conclusion is possible. A mismatch that was
+     * seen twice does not count, because the third read decides it.
+     */
     boolean isRestless() {
         return looks == 1 && Duration.between(since, counted).compareTo(LONG) >= 0;
     }

@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The columns of a table, and where a row that was read has them: its token, its key, then everything else.
+ * The columns of a table and their positions in a row that was read: first the token, then the primary key, then all
+ * other columns.
  *
- * @param partitionKey the names of the partition key's columns, in their order
- * @param clustering those of the clustering columns
- * @param shared static columns, which all rows of a partition share
- * @param own the others
+ * @param name the table's name, qualified with its keyspace
+ * @param partitionKey the names of the partition key columns, in order
+ * @param clustering the clustering columns, in order
  */
 record TableShape(
         String name,
@@ -29,7 +29,7 @@ record TableShape(
         List<DataColumn> shared,
         List<DataColumn> own) {
 
-    /** One clustering column. */
+    /** The name and sort order of a clustering column. */
     record Clustering(String name, boolean descending) {}
 
     TableShape {
@@ -39,7 +39,7 @@ record TableShape(
         own = List.copyOf(own);
     }
 
-    /** Empty where the table has been dropped. */
+    /** Reads the layout from the node's schema, or returns empty if the table has been dropped. */
     static Optional<TableShape> read(CqlNode node, String keyspace, String table) {
         String version = Objects.requireNonNull(
                 node.rows("SELECT release_version FROM system.local").get(0).getString("release_version"));
@@ -57,7 +57,7 @@ record TableShape(
                         CassandraVersion.parse(version)));
     }
 
-    /** Tells whether the table has COMPACT STORAGE and no clustering column. */
+    /** Returns whether the table has COMPACT STORAGE and no clustering column. */
     private static boolean isStaticCompact(CqlNode node, String keyspace, String table) {
         return node
                 .rows(
@@ -69,7 +69,10 @@ record TableShape(
                 .anyMatch(flags -> Collections.disjoint(flags, Set.of("compound", "dense", "super")));
     }
 
-    /** The schema lists the declared columns of such a table as static, beside a clustering and a value column that CQL hides. */
+    /**
+     * Returns the columns of a static compact table as they were declared. The schema lists them as static, along with
+     * a clustering column and a value column that CQL hides.
+     */
     private static List<ColumnKind> listDeclared(List<ColumnKind> columns) {
         return columns.stream()
                 .filter(column -> column.is("partition_key") || column.is("static"))
@@ -149,12 +152,12 @@ record TableShape(
         return true;
     }
 
-    /** A partition of which only the shared columns are there. */
+    /** Returns whether the row is the placeholder of a partition that has only static columns. */
     boolean isWithoutRow(RowValues row) {
         return isClustered() && row.at(1 + partitionKey.size()) == null;
     }
 
-    /** In which order Cassandra tells their partitions. */
+    /** Compares the partitions of two rows in the order in which Cassandra returns them. */
     int order(RowValues one, RowValues other) {
         int byToken = Long.compare(token(one), token(other));
         return byToken != 0 ? byToken : partition(one).compareTo(partition(other));

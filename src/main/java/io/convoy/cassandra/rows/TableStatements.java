@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The queries with which a table is read; each selects the same, in the order that {@link TableShape} expects. */
+/**
+ * Builds the CQL queries that read a table. All row queries select the same columns, in the order that {@link
+ * TableRowLayout} expects.
+ */
 record TableStatements(TableShape shape) {
 
-    /** Rows in token order, behind one token and up to another. */
+    /** Returns the query for the rows after one token and up to another, in token order. */
     String between() {
         return select() + " WHERE " + token() + " > ? AND " + token() + " <= ?";
     }
@@ -19,7 +22,7 @@ record TableStatements(TableShape shape) {
         return select() + " WHERE " + equal(shape.partitionKey());
     }
 
-    /** One row of which all clustering values are given. */
+    /** Returns the query for one row, identified by its full primary key. */
     String row() {
         return shape.isClustered()
                 ? partition() + " AND "
@@ -29,7 +32,10 @@ record TableStatements(TableShape shape) {
                 : partition();
     }
 
-    /** Rows behind another one that share so many clustering values with it; all such queries together tell the partition's rest. */
+    /**
+     * Returns the query for the rows that follow a given row and share its first {@code equalColumns} clustering
+     * values. The queries for all prefix lengths together return the rest of the partition.
+     */
     String behind(int alike) {
         List<String> same = shape.clustering().subList(0, alike).stream()
                 .map(Clustering::name)
@@ -43,7 +49,7 @@ record TableStatements(TableShape shape) {
         return select() + " WHERE " + String.join(" AND ", where);
     }
 
-    /** Few partitions share a token, and most have one for themselves. */
+    /** Returns the query for the partition keys that have a given token. There is usually only one. */
     String partitionsOfOneToken() {
         return "SELECT DISTINCT " + names(shape.partitionKey()) + from() + " WHERE " + token() + " = ?";
     }

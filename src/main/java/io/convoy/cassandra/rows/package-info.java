@@ -1,6 +1,6 @@
 /**
- * Reads the same rows in two datacenters at the same moment, and tells a difference from what is only moving. Its door is
- * {@link io.convoy.cassandra.rows.RowComparison}.
+ * Reads the same rows in two datacenters at the same moment, and distinguishes real differences from writes in flight.
+ * The entry point is {@link io.convoy.cassandra.rows.RowComparison}.
  */
 @NullMarked
 package io.convoy.cassandra.rows;

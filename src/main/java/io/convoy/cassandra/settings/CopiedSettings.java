@@ -6,14 +6,20 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Properties;
 
-/** Decides which settings of the source an order repeats, from the list in {@code copied-settings.properties}. */
+/**
+ * Decides which of the source nodes' settings are copied into the order for new nodes, based on {@code
+ * copied-settings.properties}.
+ */
 final class CopiedSettings {
 
     private static final Properties DEFAULTS = load();
 
     private CopiedSettings() {}
 
-    /** Whether a new node needs the key in its file to behave like a node that has this value. */
+    /**
+     * Returns whether a new node's {@code cassandra.yaml} must set the key in order to behave like a node that has this
+     * value.
+     */
     static boolean isNeeded(String key, String value) {
         String builtIn = DEFAULTS.getProperty(key);
         if (builtIn != null) {

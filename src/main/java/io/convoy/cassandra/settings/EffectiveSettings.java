@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The settings with which a node runs, under their current names in {@code cassandra.yaml}. Secrets are replaced by references.
+ * The settings with which a node runs, under their current names in {@code cassandra.yaml}. Secrets are replaced by
+ * references.
  *
- * @param values of the keys that are set; nested keys are joined by dots and lists are JSON
- * @param otherKeys that the node knows and that have no value here
+ * @param values the keys that are set; nested keys are joined by dots, and lists are JSON
+ * @param unsetKeys the keys that the node knows but that have no value
  */
 public record EffectiveSettings(Map<String, String> values, Set<String> otherKeys) {
 
@@ -38,7 +39,7 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         otherKeys = Set.copyOf(otherKeys);
     }
 
-    /** Reads the rows of {@code system_views.settings}: the printed value, if any, by name. */
+    /** Parses the rows of {@code system_views.settings}, given as the printed value, if any, for each name. */
     public static EffectiveSettings of(Map<String, Optional<String>> rows) {
         Map<String, String> values = new TreeMap<>();
         Set<String> keys = new HashSet<>();
@@ -65,7 +66,10 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         return new EffectiveSettings(values, keys);
     }
 
-    /** 5.0 prints stores and their passwords as redacted even if they are not set, so only those in use may reach an order. */
+    /**
+     * Removes the options of encryption features that are off. Cassandra 5.0 prints keystores and their passwords as
+     * redacted even if they are not set, and only those in use may be copied to new nodes.
+     */
     private static void removeUnusedEncryptionOptions(Map<String, String> values) {
         Predicate<String> isOn = key -> Boolean.parseBoolean(values.get(key));
         boolean clients = isOn.test(CLIENT_TLS + "enabled") || isOn.test(CLIENT_TLS + "optional");
@@ -84,7 +88,7 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
                         || (!peers && key.startsWith(SERVER_TLS + "require_"))
                 ? "false"
                 : value);
-        // A PEM factory takes its keys from its parameters instead.
+        // A PEM-based SSL context factory takes its keys from its parameters instead of from keystores.
         for (String side : List.of(CLIENT_TLS, SERVER_TLS)) {
             if (values.containsKey(side + "ssl_context_factory.parameters.private_key")) {
                 values.keySet().removeIf(key -> key.startsWith(side + "keystore"));
@@ -95,7 +99,10 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         }
     }
 
-    /** For each key, what most of these nodes have. The result does not depend on their order. */
+    /**
+     * Returns, for each key, the value that most of these nodes have. The result does not depend on the order of the
+     * nodes.
+     */
     public static EffectiveSettings commonOf(Collection<EffectiveSettings> nodes) {
         Set<String> keys = new TreeSet<>();
         nodes.forEach(node -> {
@@ -125,19 +132,22 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         return !values.isEmpty();
     }
 
-    /** Whether the key has a value that means the same as this one. */
+    /** Returns whether the key is set to a value that is equivalent to the given one. */
     public boolean has(String key, String value) {
         return find(key)
                 .filter(own -> SettingValues.areEquivalent(key, own, value))
                 .isPresent();
     }
 
-    /** Whether clients have to log in. Unknown settings count as yes, because a plan for that case is safe for both. */
+    /**
+     * Returns whether clients have to log in. Unknown settings count as true, because a plan that assumes
+     * authentication is safe in both cases.
+     */
     public boolean requiresLogin() {
         return !has(SettingKeys.AUTHENTICATOR, "AllowAllAuthenticator");
     }
 
-    /** Whether this version of Cassandra takes the key with a single value or a list. */
+    /** Returns whether this version of Cassandra accepts the key with a single value or a list. */
     public boolean accepts(String key) {
         if (MAP.matcher(key).matches()) {
             return false;
@@ -149,7 +159,10 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
                                 key.startsWith(map + ".") && MAP.matcher(map).matches());
     }
 
-    /** These settings with others on top. What only made sense with a replaced value is left out. */
+    /**
+     * Returns these settings with the overrides applied. Settings that depend on a replaced value, such as the
+     * parameters of a replaced class, are removed.
+     */
     public EffectiveSettings with(Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>(values);
         overrides.forEach((key, value) -> {
@@ -162,7 +175,7 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         return new EffectiveSettings(merged, otherKeys);
     }
 
-    /** What another machine's {@code cassandra.yaml} must say to behave like this node. */
+    /** Returns the settings that another machine's {@code cassandra.yaml} needs in order to behave like this node. */
     public Map<String, String> portable() {
         Map<String, String> portable = new TreeMap<>(values);
         portable.entrySet()
@@ -172,7 +185,10 @@ public record EffectiveSettings(Map<String, String> values, Set<String> otherKey
         return portable;
     }
 
-    /** Parameters need their class in the file even if it is the default one. */
+    /**
+     * Returns whether the key names a class that has parameters. Such a class must be written to the file even if it is
+     * the default.
+     */
     private boolean isClassWithParameters(String key) {
         String parameters = parametersOf(key);
         return !SettingKeys.isHostSpecific(key)

@@ -12,7 +12,10 @@ public final class SettingKeys {
     public static final String TOKENS = "num_tokens";
     public static final String NATIVE_PORT = "native_transport_port";
 
-    /** A plain class name in 4.1; in 5.0 a class name with optional parameters. The value is what applies when none is set. */
+    /**
+     * The settings that name an authentication or authorisation class, each with its default. Their value is a plain
+     * class name in Cassandra 4.1, and a class name with optional parameters in 5.0.
+     */
     static final Map<String, String> AUTH_CLASSES = Map.of(
             AUTHENTICATOR,
             "AllowAllAuthenticator",
@@ -27,7 +30,10 @@ public final class SettingKeys {
             "internode_authenticator",
             "AllowAllInternodeAuthenticator");
 
-    /** The table also lists each setting under its former names. Cassandra does not start with both names in its file. */
+    /**
+     * Matches the former names under which {@code system_views.settings} also lists each setting. Cassandra does not
+     * start if its file has both the former and the current name.
+     */
     private static final Pattern FORMER_NAME = anyOf(
             "(?!block_for_peers_|commitlog_sync_batch_).*_in_(ms|secs?|minutes|bytes|kb|mb)(_per_ip)?",
             ".*_(mb|megabits)_per_sec",
@@ -41,7 +47,10 @@ public final class SettingKeys {
             "cross_node_timeout",
             "prepared_statements_cache_size_mb");
 
-    /** The table shows the values that the node has computed at its start, so a default cannot be told from a choice. */
+    /**
+     * Matches the settings that depend on the host. The view shows the values that the node computed at startup, so a
+     * default cannot be distinguished from an explicit value.
+     */
     private static final Pattern HOST_SPECIFIC = anyOf(
             // Identity and network.
             "(listen|rpc|broadcast|broadcast_rpc)_(address|interface|interface_prefer_ipv6)",
@@ -75,7 +84,10 @@ public final class SettingKeys {
             "cdc_enabled|hinted_handoff_enabled|paxos_(variant|state_purging)|storage_compatibility_mode",
             "cluster_name|partitioner|endpoint_snitch|num_tokens|storage_port");
 
-    /** Parameters of plug-ins have no fixed names, and 4.1 redacts nothing. */
+    /**
+     * Matches plug-in parameters that look like secrets. Such parameters have no fixed names, and Cassandra 4.1 redacts
+     * nothing.
+     */
     private static final Pattern SECRET_PARAMETER =
             Pattern.compile("(?i).*\\.parameters\\..*(pass|secret|token|credential|key$|_keys$).*");
 
@@ -85,12 +97,18 @@ public final class SettingKeys {
         return FORMER_NAME.matcher(key).matches();
     }
 
-    /** Whether the value belongs to one machine. Such a setting is neither copied nor compared, unless the operator chooses it. */
+    /**
+     * Returns whether the setting depends on the host. Such a setting is neither copied nor compared, unless the
+     * operator sets it in the inventory.
+     */
     public static boolean isHostSpecific(String key) {
         return HOST_SPECIFIC.matcher(key).matches();
     }
 
-    /** Whether a difference between old and new nodes loses data, opens access or breaks clients. */
+    /**
+     * Returns whether a difference in this setting between old and new nodes could lose data, open access or break
+     * clients.
+     */
     public static boolean isCritical(String key) {
         return CRITICAL.matcher(key).matches();
     }
@@ -99,7 +117,10 @@ public final class SettingKeys {
         return Provisioning.isSecret(key) || SECRET_PARAMETER.matcher(key).matches();
     }
 
-    /** The one name of a setting that 5.0 knows as both {@code authenticator} and {@code authenticator.class_name}. */
+    /**
+     * Returns the single name that Convoy uses for a setting. Cassandra 5.0 knows some under two names, such as {@code
+     * authenticator} and {@code authenticator.class_name}.
+     */
     public static String canonical(String key) {
         String parent = key.replaceFirst("\\.class_name$", "");
         return AUTH_CLASSES.containsKey(parent) ? parent : key;

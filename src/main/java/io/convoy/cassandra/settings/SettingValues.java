@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads values as {@code system_views.settings} prints them, and tells whether two spellings mean the same. */
+/**
+ * Parses values as {@code system_views.settings} prints them, and decides whether two spellings of a value are
+ * equivalent.
+ */
 public final class SettingValues {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,29 +37,32 @@ public final class SettingValues {
 
     private SettingValues() {}
 
-    /** Whether two values of a key are equal apart from units, case of booleans, order of lists and Cassandra's own packages. */
+    /**
+     * Returns whether two values of a key are equal, ignoring units, the case of booleans, the order of lists and
+     * Cassandra's package names.
+     */
     public static boolean areEquivalent(String key, String one, String other) {
         return one.equals(other)
                 || (!key.equals("cluster_name") && normalise(key, one).equals(normalise(key, other)));
     }
 
-    /** A class of Cassandra's own without its package; any other class unchanged. */
+    /** Removes the package from one of Cassandra's own class names. Any other name is returned unchanged. */
     public static String shortClassName(String className) {
         return OWN_PACKAGE.matcher(className).replaceFirst("");
     }
 
-    /** The bytes of a size such as {@code 16MiB}; empty for any other value. */
+    /** Parses a size such as {@code 16MiB} into bytes, and returns empty for any other value. */
     public static Optional<BigDecimal> bytes(String value) {
         Matcher quantity = QUANTITY.matcher(value);
         return quantity.matches() && quantity.group(3) == null ? scale(quantity, BYTES) : Optional.empty();
     }
 
-    /** Whether a chosen value is of the same kind as a node's: a boolean, a number, a duration, a size, a rate or a list. */
+    /** Returns whether two values are of the same kind: boolean, number, duration, size, rate or list. */
     public static boolean isSameKind(String key, String one, String other) {
         return kind(key, one).equals(kind(key, other));
     }
 
-    /** What a value is, in words for a message; empty for free text. */
+    /** Describes the kind of a value for a message, such as "a list". The result is empty for free text. */
     public static String kind(String key, String value) {
         String normalised = normalise(key, value);
         if (normalised.equals("true") || normalised.equals("false")) {
@@ -104,7 +110,10 @@ public final class SettingValues {
                 .stripTrailingZeros());
     }
 
-    /** Adds a printed value in the form of an order: a map as one dotted key for each entry, a list as JSON. */
+    /**
+     * Adds a printed value to {@code settings} in the format of an order: a map becomes one dotted key for each entry,
+     * and a list becomes JSON.
+     */
     static void flatten(String key, String printed, Map<String, String> settings) {
         if (key.equals("cluster_name") || key.contains(".parameters.") || SettingKeys.isSecret(key)) {
             settings.put(key, printed);
@@ -122,7 +131,10 @@ public final class SettingValues {
         }
     }
 
-    /** A memtable configuration prints as {@code parent+ClassName{parameters}}, each part optional. */
+    /**
+     * Flattens a memtable configuration, which Cassandra prints as {@code parent+ClassName{parameters}} with each part
+     * optional.
+     */
     private static void flattenMemtable(String key, String printed, Map<String, String> settings) {
         Matcher parts = MEMTABLE.matcher(printed);
         if (parts.matches()) {
@@ -190,7 +202,10 @@ public final class SettingValues {
         return parts;
     }
 
-    /** Nodes can be told to print collections as JSON, and the inventory writes lists so. */
+    /**
+     * Parses the text as JSON if possible. Nodes can be configured to print collections as JSON, and the inventory
+     * writes lists that way.
+     */
     private static Optional<JsonNode> parseJson(String text) {
         try {
             return Optional.of(JSON.readTree(text));

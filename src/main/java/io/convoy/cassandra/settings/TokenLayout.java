@@ -12,16 +12,21 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Balanced Murmur3 tokens for the nodes of a new datacenter, so that the order in which they start does not matter.
+ * Computes balanced Murmur3 tokens for the nodes of a new datacenter, so that the order in which they start does not
+ * matter.
  *
- * <p>The ring is divided into as many equal rounds as a node has tokens. Each node has one token in each round, at the same place,
- * and the racks take turns. With racks of equal size every node owns the same share, for any replication factor.
+ * <p>The ring is divided into as many equal segments as a node has tokens. Each node has one token in each segment, at
+ * the same offset, and the racks alternate. If the racks are of equal size, every node owns the same share for any
+ * replication factor.
  */
 public final class TokenLayout {
 
     private static final BigInteger RING = BigInteger.ONE.shiftLeft(Long.SIZE);
 
-    /** A node may own this much more than its due before Convoy reports it. Random rings of 256 tokens stay below. */
+    /**
+     * The factor by which a node's ownership may exceed its fair share before Convoy reports it. Rings with 256 random
+     * tokens per node stay below this factor.
+     */
     public static final double TOLERANCE = 1.25;
 
     private final Map<String, BigInteger> slots;
@@ -40,9 +45,9 @@ public final class TokenLayout {
     }
 
     /**
-     * Lays out nodes for a replication factor.
+     * Creates the layout for these nodes and a replication factor.
      *
-     * @param racks the rack of each node, by its name; at least one node
+     * @param rackByNode the rack of each node, by node name; must not be empty
      */
     public static TokenLayout of(Map<String, String> racks, int replicas) {
         Map<String, List<String>> byRack = new TreeMap<>();
@@ -53,8 +58,8 @@ public final class TokenLayout {
                 .reduce(BigInteger.ONE, (one, other) -> one.multiply(other).divide(one.gcd(other)));
         BigInteger slotsInRound = turns.multiply(BigInteger.valueOf(byRack.size()));
 
-        // Spacing each rack evenly is best where every rack holds a full copy; spacing all nodes evenly often is
-        // elsewhere.
+        // Spacing the nodes evenly within each rack is best if every rack holds a full copy. Otherwise spacing all
+        // nodes evenly is often better, so both are tried.
         Map<String, BigInteger> evenInRack = new TreeMap<>();
         BigInteger first = BigInteger.ZERO;
         for (List<String> nodes : byRack.values()) {
@@ -73,16 +78,17 @@ public final class TokenLayout {
         return perRack.largestShare < perRing.largestShare - 1e-9 ? perRack : perRing;
     }
 
-    /** The share of a keyspace that the fullest node stores, from 0 to 1. */
+    /** Returns the share of a keyspace that the fullest node stores, from 0 to 1. */
     public double largestShare() {
         return largestShare;
     }
 
     /**
-     * The tokens of each node, in ascending order.
+     * Returns the tokens of each node in ascending order.
      *
-     * @param name rotates the whole layout, so that datacenters of the same shape get different tokens
-     * @param taken tokens that the ring already has; none of them is handed out
+     * @param rotationSeed determines the rotation of the whole layout, so that datacenters of the same shape get
+     *     different tokens
+     * @param usedTokens the tokens that the ring already has, none of which is assigned
      */
     public Map<String, List<Long>> tokens(int perNode, String name, Set<Long> taken) {
         for (long rotation = Long.parseLong(Digest.of(name).brief(), 16) + 1; ; rotation++) {

@@ -15,7 +15,7 @@ public final class TokenOwnership {
     private TokenOwnership() {}
 
     /**
-     * The share of each node, from 0 to 1; together they add up to the number of replicas.
+     * Returns the share of each node, from 0 to 1. The shares add up to the number of replicas.
      *
      * @param ring the node that holds each Murmur3 token of the datacenter
      * @param racks the rack of each of these nodes

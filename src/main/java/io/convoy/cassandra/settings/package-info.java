@@ -1,4 +1,7 @@
-/** What a node's {@code cassandra.yaml} says in effect, and which tokens new nodes get. Its door is {@link EffectiveSettings}. */
+/**
+ * Models the effective {@code cassandra.yaml} settings of a node and computes the tokens of new nodes. The main type is
+ * {@link EffectiveSettings}.
+ */
 @NullMarked
 package io.convoy.cassandra.settings;
 

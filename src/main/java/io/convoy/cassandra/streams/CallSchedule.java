@@ -13,27 +13,32 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which call a node makes next, so that no source that still has much to send stands idle: a source sends at the rate that it is
- * limited to, however many read from it, and the last one to end ends the rebuild.
+ * Chooses each new node's next rebuild call so that no source with much data left is idle. A source sends at its
+ * throughput limit regardless of how many nodes read from it, so the source that finishes last determines the duration
+ * of the rebuild.
  *
  * <ol>
- *   <li>A keyspace that the node has begun is gone on with; else the largest comes first, for small ones fill the gaps at the end.
- *   <li>Sources come in the order of what they have to send to all nodes for each node that reads from them now.
- *   <li>Cassandra takes each range from whichever of the call's sources holds it. A source joins the call only with ranges that no other
- *       of its sources holds, and if it holds none of the others' ranges.
- *   <li>The call is full at so many bytes: they are streamed again when it fails. Of what is left of a keyspace each source sends the
- *       same part, so that none has to wait for the next call.
+ * <li>A node continues with a keyspace that it has started. Otherwise it takes the largest, because small keyspaces
+ * fill the gaps at the end.
+ * <li>Sources are ranked by the bytes that they still have to send to all nodes, divided by their current readers.
+ * <li>Cassandra streams each range from any of the call's sources that holds it. A source is therefore added only with
+ * ranges that no other source of the call holds, and only if it holds none of their ranges.
+ * <li>A call is limited in bytes, because all of it is streamed again if it fails. Each source sends the same fraction
+ * of its remaining data, so that none has to wait for the next call.
  * </ol>
  */
 public final class CallSchedule {
 
-    /** What Cassandra is told in one call should not grow beyond reason. */
+    /** Limits the size of the range list that one call passes to Cassandra. */
     private static final int MOST_RANGES = 2_000;
 
-    /** Sums of parts are not exact. */
+    /** Compensates for floating-point error in sums of fractions. */
     private static final double ALMOST = 1.000001;
 
-    /** However large the ranges are: with one source for each node, some sources would have none. */
+    /**
+     * The number of sources that a call uses, if available, even if that exceeds its byte limit. With one source per
+     * call, some sources would be idle.
+     */
     private static final int FEWEST_SOURCES = 4;
 
     private final RebuildPlan plan;
@@ -42,13 +47,13 @@ public final class CallSchedule {
     private final Map<Lane, SomeReads> begun = new HashMap<>();
     private final Map<String, Double> toSend = new HashMap<>();
 
-    /** What one node has to read of one keyspace. */
+    /** The key for one new node's work on one keyspace. */
     private record Lane(String target, String keyspace) {}
 
     /**
-     * For one look.
+     * Creates the schedule for one poll.
      *
-     * @param open calls that nodes are at
+     * @param openCalls the calls that nodes are currently running
      */
     public CallSchedule(RebuildPlan plan, StreamedRanges ledger, Collection<RebuildCall> open, long bytesPerCall) {
         this.plan = plan;
@@ -65,7 +70,10 @@ public final class CallSchedule {
         call.sources().forEach(source -> readers.merge(source, 1, Integer::sum));
     }
 
-    /** The node's next call, which it is expected to make; empty when it has none left. Several nodes may be asked about at once. */
+    /**
+     * Returns the node's next call, or empty if it has none left. The call is recorded as started, so the caller must
+     * make it. This method is thread-safe.
+     */
     public synchronized Optional<RebuildCall> next(String target) {
         return plan.keyspaces().stream()
                 .filter(keyspace -> !left(target, keyspace).isEmpty())
@@ -121,7 +129,7 @@ public final class CallSchedule {
         }
     }
 
-    /** A call that is being filled. */
+    /** Collects the sources and ranges of one call. */
     private final class Draft {
 
         private final KeyspaceCopy copy;
@@ -132,9 +140,10 @@ public final class CallSchedule {
         private int ranges;
 
         /**
-         * An empty one.
+         * Creates an empty builder.
          *
-         * @param part how much of what a source has to send belongs into it: then each sends in every call
+         * @param fraction the fraction of each source's remaining data that goes into this call, so that every source
+         *     sends in every call
          */
         Draft(KeyspaceCopy copy, double part) {
             this.copy = copy;

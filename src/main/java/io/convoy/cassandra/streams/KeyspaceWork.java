@@ -11,8 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is still to be streamed of one keyspace: its usual reads that were not made yet. Only where one of these would be from a source
- * that is down, or where another source has stood in for one before, are a range's sources chosen anew.
+ * The remaining work for one keyspace: the default reads that have not been completed. A read is one range streamed
+ * from one source.
+ *
+ * <p>A range's sources are chosen again only if one of its default sources is down, or if a substitute source was used
+ * for it earlier.
  */
 final class KeyspaceWork {
 
@@ -84,7 +87,7 @@ final class KeyspaceWork {
         return copy;
     }
 
-    /** What a target still has to read; not to be changed. */
+    /** Returns the reads that a new node still has to make. The caller must not modify the result. */
     SomeReads left(String target) {
         return left.computeIfAbsent(target, copy.usual()::all);
     }
@@ -100,7 +103,7 @@ final class KeyspaceWork {
         return Optional.ofNullable(done.get(target));
     }
 
-    /** How many reads a target has made. */
+    /** Returns how many reads a new node has completed. */
     int made(String target) {
         return done(target).map(SomeReads::count).orElse(0);
     }

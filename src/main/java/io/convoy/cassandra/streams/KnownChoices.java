@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What {@link SourceChoice} chooses, for all ranges of one ring. It depends on how a range's replicas stand to each other and not on
- * who they are, and of the many thousand ranges of a large ring most stand like some that were asked about before.
+ * Caches the results of {@link SourceSelector} for the ranges of one ring. A result depends only on how a range's
+ * replicas relate to each other, not on their identity, so the thousands of ranges of a large ring share few patterns.
  *
- * <p>A relation of targets and sources is a set of bits: target by target, one for each source.
+ * <p>A set of (target, source) pairs is encoded as bits, at index {@code target * sourceCount + source}.
  */
 final class KnownChoices {
 
@@ -21,7 +21,10 @@ final class KnownChoices {
 
     private record Pattern(int sources, int targets, BitSet neighbours, BitSet available, BitSet done) {}
 
-    /** The reads that there shall be, those of {@code done} included; empty when too many sources are down. */
+    /**
+     * Returns the reads to make for a range, including {@code completedReads}. The result is empty if too many sources
+     * are down.
+     */
     Optional<BitSet> choose(QuorumCover cover, Map<String, String> racks, Set<String> available, BitSet done) {
         List<String> sources = cover.sources();
         BitSet neighbours = new BitSet();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one node reads of a keyspace while every source is up. A read is a range and a source; its number is its place in the order of
- * the ring's ranges.
+ * The reads that one new node makes for a keyspace while every source is up. A read is one range streamed from one
+ * source. Reads are numbered in the order of the ring's ranges.
  */
 final class NodeReads {
 
@@ -21,9 +21,9 @@ final class NodeReads {
     private final Map<String, Double> shares = new HashMap<>();
 
     /**
-     * Ranges are added in their order.
+     * Appends a read. Ranges must be added in ascending order.
      *
-     * @param share which part of the keyspace's rows it has
+     * @param share the fraction of the keyspace's rows that lies in the range
      */
     void add(int range, String source, double share) {
         shares.merge(source, share, Double::sum);
@@ -44,17 +44,20 @@ final class NodeReads {
         return sources.get(read);
     }
 
-    /** Which part of the keyspace's rows it reads from each source. */
+    /** Returns the fraction of the keyspace's rows that the node reads from each source. */
     Map<String, Double> shares() {
         return shares;
     }
 
-    /** All that it reads from this source. */
+    /** Returns the indexes of all reads from this source. */
     BitSet from(String source) {
         return bySource.getOrDefault(source, new BitSet());
     }
 
-    /** The number of the first read of this range; the others follow. */
+    /**
+     * Returns the index of the first read of this range, or a negative number if there is none. Further reads of the
+     * range follow it directly.
+     */
     private int first(int range) {
         int found = Collections.binarySearch(ranges, range);
         while (found > 0 && ranges.get(found - 1) == range) {
@@ -63,7 +66,7 @@ final class NodeReads {
         return found;
     }
 
-    /** The number of this read, or -1 where it is not a usual one. */
+    /** Returns the index of this read, or -1 if it is not one of the default reads. */
     int find(int range, String source) {
         for (int read = Math.max(0, first(range)); read < ranges.size() && ranges.get(read) == range; read++) {
             if (sources.get(read).equals(source)) {
@@ -73,7 +76,7 @@ final class NodeReads {
         return -1;
     }
 
-    /** Takes all reads of this range out of the set. */
+    /** Removes all reads of this range from the given set. */
     void clear(int range, BitSet reads) {
         for (int read = Math.max(0, first(range)); read < ranges.size() && ranges.get(read) == range; read++) {
             reads.clear(read);

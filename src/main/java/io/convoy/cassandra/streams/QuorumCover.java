@@ -11,19 +11,23 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * From which source replicas each target replica of one range must read, so that nothing is lost that a quorum has.
+ * Decides whether the target replicas of one range read from enough source replicas to keep every write that reached a
+ * quorum.
  *
- * <p>A write that was acknowledged at quorum is on some set of source replicas of quorum size. It is safe when so many target
- * replicas have read at least one of them that every quorum of the target meets one such replica. The relation holds when that
- * is so for <em>each</em> such set. With equal replication factors any perfect matching does it; where fewer targets read from
- * more sources, some targets must read the same range from several.
+ * <p>A write that was acknowledged at quorum is on some quorum-sized set of source replicas. It is safe if so many
+ * targets read from that set that every target quorum includes one of them. The cover is satisfied if this is true for
+ * <em>each</em> such set. With equal replication factors, any perfect matching suffices. If there are fewer targets
+ * than sources, some targets must read the range from several sources.
  */
 final class QuorumCover {
 
-    /** system_auth may have a replica on every node, and then there are more sets than anybody can go through. */
+    /**
+     * The largest number of sources whose quorums are enumerated. system_auth may have a replica on every node, which
+     * gives too many sets.
+     */
     private static final int MOST_TO_GO_THROUGH = 9;
 
-    /** Sums of parts are not exact. */
+    /** Compensates for floating-point error in sums of fractions. */
     private static final double INEXACT = 1e-6;
 
     private final List<String> sources;
@@ -33,12 +37,12 @@ final class QuorumCover {
     private final int[] acknowledging;
 
     /**
-     * Of one range.
+     * Creates the cover of one range.
      *
-     * @param sources the range's replicas in the source, in ring order, whether they are up or not
-     * @param targets its replicas in the target, in ring order
-     * @param sourceFactor the keyspace's replication factor in the source
-     * @param targetFactor and in the target
+     * @param sources the range's replicas in the source datacenter, in ring order, whether they are up or not
+     * @param targets its replicas in the target datacenter, in ring order
+     * @param sourceFactor the keyspace's replication factor in the source datacenter
+     * @param targetFactor its replication factor in the target datacenter
      */
     QuorumCover(List<String> sources, List<String> targets, int sourceFactor, int targetFactor) {
         this.sources = List.copyOf(sources);
@@ -64,12 +68,17 @@ final class QuorumCover {
         return targetFactor;
     }
 
-    /** Whether these reads (sources by target) keep whatever a quorum of the source has. */
+    /**
+     * Returns whether these reads, given as the sources of each target, preserve every write that a source quorum has.
+     */
     boolean holds(Map<String, ? extends Collection<String>> reads) {
         return targets.stream().noneMatch(target -> of(reads, target).isEmpty()) && deficit(reads) == 0;
     }
 
-    /** How many target replicas are missing, over all sets of sources that may have acknowledged a write; 0 where it holds. */
+    /**
+     * Returns the number of missing target replicas, summed over all source quorums that may have acknowledged a write.
+     * It is 0 if the cover is satisfied.
+     */
     int deficit(Map<String, ? extends Collection<String>> reads) {
         if (isEstimated()) {
             return mostDeficit(reads);
@@ -100,14 +109,17 @@ final class QuorumCover {
         return Math.max(1, targets.size() - quorum(targetFactor) + 1);
     }
 
-    /** Whether there are more sets of sources than can be gone through: then it is estimated, on the safe side, what holds. */
+    /** Returns whether there are too many source quorums to enumerate. The deficit is then estimated conservatively. */
     boolean isEstimated() {
         return sources.size() > MOST_TO_GO_THROUGH;
     }
 
     /**
-     * How many target replicas may be missing at most. A write may have passed by so many sources as are no quorum. A target that reads
-     * from more has it; of any other, each of its sources counts for a part, and at worst those were passed by that count for the most.
+     * Returns an upper bound on the missing target replicas.
+     *
+     * <p>A quorum write can miss at most the sources outside a quorum, so a target that reads from more sources than
+     * that has the write. For every other target, each of its sources is weighted with an equal fraction. The worst
+     * case is that the write missed the sources with the highest total weight.
      */
     int mostDeficit(Map<String, ? extends Collection<String>> reads) {
         int passedBy = Math.max(0, sources.size() - quorum(sourceFactor));
@@ -128,7 +140,7 @@ final class QuorumCover {
         return Math.max(0, needed() - (reading - (int) (missing + INEXACT)));
     }
 
-    /** Every set of source replicas, as bits, that a write at quorum may have been acknowledged by, and not more. */
+    /** Lists, as bit masks, every set of source replicas that has exactly the size of a quorum. */
     private int[] acknowledging() {
         return isEstimated()
                 ? new int[0]
@@ -146,7 +158,7 @@ final class QuorumCover {
         return sources == null ? List.of() : sources;
     }
 
-    /** An empty relation of these targets. */
+    /** Returns a mutable map with an empty set of sources for each target. */
     Map<String, Set<String>> noReads() {
         Map<String, Set<String>> reads = new LinkedHashMap<>();
         targets.forEach(target -> reads.put(target, new LinkedHashSet<>()));

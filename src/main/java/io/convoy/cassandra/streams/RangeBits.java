@@ -5,8 +5,11 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 
 /**
- * Some of a ring's ranges as text. It is written at every look, for each pair of nodes and each keyspace, and of the many thousand
- * ranges of a large ring two nodes share a few: then these are counted from one to the next, and else each has a bit.
+ * Encodes a set of range indexes as compact text, because such sets are stored at every poll for each keyspace and pair
+ * of nodes.
+ *
+ * <p>Two nodes of a large ring share only a few of its thousands of ranges, so a sparse set is written as the
+ * differences between successive indexes. A dense set is written as a hexadecimal bitmap.
  */
 final class RangeBits {
 
@@ -17,7 +20,7 @@ final class RangeBits {
 
     static String write(BitSet ranges) {
         String bits = HexFormat.of().formatHex(ranges.toByteArray());
-        // A counted one takes two characters at least.
+        // The delta encoding needs at least two characters for each range.
         if (2 * ranges.cardinality() >= bits.length()) {
             return bits;
         }

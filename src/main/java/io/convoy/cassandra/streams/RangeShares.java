@@ -5,18 +5,21 @@ import io.convoy.cassandra.model.TokenRange;
 import java.util.Arrays;
 import java.util.List;
 
-/** Which part of a keyspace's rows each range of a ring holds, by its tokens: the partitioner spreads rows evenly over them. */
+/**
+ * Estimates the fraction of a keyspace's rows that each range holds. The partitioner spreads rows evenly over the
+ * tokens, so the fraction follows from the range's width.
+ */
 final class RangeShares {
 
     private RangeShares() {}
 
-    /** Together they are 1. */
+    /** Returns the fraction for each range, in the given order. The fractions add up to 1. */
     static double[] of(List<OwnedRange> ranges) {
         double[] widths =
                 ranges.stream().mapToDouble(owned -> width(owned.range())).toArray();
         double known = Arrays.stream(widths).filter(width -> width > 0).sum();
         long count = Arrays.stream(widths).filter(width -> width > 0).count();
-        // The one that wraps around is as wide as the others are on average.
+        // The range that wraps around the ring is assumed to have the average width.
         double usual = count == 0 ? 1 : known / count;
         double all = known + usual * (widths.length - count);
         return Arrays.stream(widths)
@@ -28,7 +31,7 @@ final class RangeShares {
         try {
             return Double.parseDouble(range.right()) - Double.parseDouble(range.left());
         } catch (NumberFormatException e) {
-            // Other partitioners have other tokens.
+            // Some partitioners have tokens that are not numbers.
             return 0;
         }
     }

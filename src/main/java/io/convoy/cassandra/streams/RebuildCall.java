@@ -10,9 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One call of {@code rebuild}: a node streams ranges of one keyspace, from several sources at the same time. Cassandra is told the
- * ranges and the sources, and takes each range from whichever of these holds it: that has to be one alone.
+ * One JMX {@code rebuild} call, in which a new node streams ranges of one keyspace from several sources in parallel.
  *
+ * <p>Cassandra receives the ranges and the sources as separate lists and streams each range from any source that holds
+ * it. Each range must therefore be held by exactly one of the call's sources.
+ *
+ * @param target the address of the new node
  * @param bySource the ranges that each source sends
  */
 public record RebuildCall(String target, String keyspace, Map<String, List<TokenRange>> bySource) {
@@ -31,7 +34,7 @@ public record RebuildCall(String target, String keyspace, Map<String, List<Token
         return bySource.values().stream().flatMap(List::stream).toList();
     }
 
-    /** What it would be for these ranges alone. */
+    /** Returns this call reduced to the given ranges. */
     public RebuildCall only(Collection<TokenRange> some) {
         Map<String, List<TokenRange>> kept = new TreeMap<>();
         bySource.forEach((source, ranges) -> {

@@ -7,11 +7,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What is still to be streamed into a datacenter. Pure: the same rings, the same sources and the same ledger give the same plan.
+ * The ranges that are still to be streamed into a new datacenter. The plan is deterministic: the same rings, live
+ * sources and ledger give the same plan.
  */
 public final class RebuildPlan {
 
-    // An empty keyspace takes time too.
+    // Even an empty keyspace takes time to stream.
     private static final double PER_RANGE = 64.0 * 1024;
 
     private final List<KeyspaceWork> keyspaces;
@@ -21,10 +22,10 @@ public final class RebuildPlan {
     public record Uncovered(String keyspace, TokenRange range, List<String> down) {}
 
     /**
-     * How much a node has to read, of all keyspaces.
+     * An amount of streaming work for one node, summed over all keyspaces.
      *
-     * @param reads of a range from a source
-     * @param bytes as the keyspaces' sizes let expect
+     * @param reads the number of reads, each of one range from one source
+     * @param bytes the size as estimated from the keyspace sizes
      */
     public record Amount(long reads, double bytes) {}
 
@@ -34,9 +35,9 @@ public final class RebuildPlan {
     }
 
     /**
-     * Plans what is left.
+     * Plans the reads that the ledger does not list as completed.
      *
-     * @param available the source's nodes that are up
+     * @param liveSources the source nodes that are up
      */
     public static RebuildPlan of(List<KeyspaceCopy> copies, StreamedRanges ledger, Set<String> available) {
         return new RebuildPlan(copies.stream()
@@ -48,12 +49,12 @@ public final class RebuildPlan {
         return keyspaces;
     }
 
-    /** Whether every target has everything. */
+    /** Returns whether every new node has streamed all of its ranges. */
     public boolean isComplete() {
         return incomplete.isEmpty() && uncovered().isEmpty();
     }
 
-    /** Targets to which something can still be streamed. */
+    /** Returns the new nodes that have remaining reads from live sources. */
     public Set<String> incomplete() {
         return Collections.unmodifiableSet(incomplete);
     }
@@ -64,17 +65,17 @@ public final class RebuildPlan {
                 .toList();
     }
 
-    /** What a node still has to read. */
+    /** Returns the work that a new node still has to do. */
     public Amount left(String target) {
         return amount(target, true);
     }
 
-    /** What it has read and has to read. */
+    /** Returns a new node's completed and remaining work together. */
     public Amount all(String target) {
         return amount(target, false);
     }
 
-    /** Of how many keyspaces it has to read anything. */
+    /** Returns the number of keyspaces for which a new node has any completed or remaining reads. */
     public long keyspacesOf(String target) {
         return keyspaces.stream()
                 .filter(keyspace -> keyspace.left(target).count() + keyspace.made(target) > 0)

@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Where the replicas are of all keyspaces that are replicated alike, range by range.
+ * The replicas of each token range, for all keyspaces that have the same replication.
  *
- * @param sourceFactor their replication factor in the source
- * @param targetFactor and in the target
- * @param ranges in an order that depends on the ring alone
+ * @param sourceFactor the replication factor in the source datacenter
+ * @param targetFactor the replication factor in the target datacenter
+ * @param ranges the ranges, in an order that depends only on the ring
  */
 public record ReplicaRing(int sourceFactor, int targetFactor, List<OwnedRange> ranges) {
 
@@ -28,7 +28,10 @@ public record ReplicaRing(int sourceFactor, int targetFactor, List<OwnedRange> r
                 targetFactor);
     }
 
-    /** Another one, and what was streamed for this ring says nothing any more. */
+    /**
+     * Returns a digest of the ranges and their replicas. If it changes, the ranges recorded as streamed are no longer
+     * valid.
+     */
     String fingerprint() {
         return Digest.of(ranges.toString()).brief();
     }

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The two datacenters of a rebuild.
+ * The nodes of the two datacenters that take part in a rebuild.
  *
- * @param sources addresses of the nodes that send
- * @param targets addresses of those that are filled
- * @param racks of all nodes, by address
+ * @param sources the addresses of the nodes that send data
+ * @param targets the addresses of the new nodes that receive it
+ * @param racks the rack of every node, by address
  */
 public record Sides(Set<String> sources, Set<String> targets, Map<String, String> racks) {
 

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Some reads of one node in one keyspace: usual ones by their numbers, and others as ranges by source. */
+/**
+ * A set of reads of one new node in one keyspace, where a read is one range streamed from one source. Default reads are
+ * stored by their index in {@link DefaultNodeReads}; reads from substitute sources are stored as ranges by source.
+ */
 final class SomeReads {
 
     private static final String USUAL = "";
@@ -19,7 +22,7 @@ final class SomeReads {
         this.node = node;
     }
 
-    /** All that the node reads while every source is up. */
+    /** Returns the set of all reads that the node makes while every source is up. */
     static SomeReads all(NodeReads node) {
         SomeReads reads = new SomeReads(node);
         reads.usual.set(0, node.count());
@@ -53,7 +56,7 @@ final class SomeReads {
         return left;
     }
 
-    /** Leaves out whatever is read of this range. */
+    /** Removes all reads of this range. */
     void clear(int range) {
         node.clear(range, usual);
         others.values().forEach(ranges -> ranges.clear(range));
@@ -67,7 +70,7 @@ final class SomeReads {
                 : others.getOrDefault(source, new BitSet()).get(range);
     }
 
-    /** Ranges that are read from one of these, but for reads that are unusual. */
+    /** Returns the ranges that the default reads in this set take from any of these sources. */
     BitSet rangesFrom(Set<String> sources) {
         BitSet ranges = new BitSet();
         for (String source : sources) {
@@ -78,7 +81,7 @@ final class SomeReads {
         return ranges;
     }
 
-    /** Ranges of which something was read that is not usual. */
+    /** Returns the ranges that this set reads from a substitute source. */
     BitSet unusualRanges() {
         BitSet ranges = new BitSet();
         others.values().forEach(ranges::or);
@@ -98,13 +101,16 @@ final class SomeReads {
                 + others.values().stream().mapToInt(BitSet::cardinality).sum();
     }
 
-    /** Range by range with its source. */
+    /** Passes the range index and the source of each read to the action. */
     void forEach(BiConsumer<Integer, String> read) {
         usual.stream().forEach(number -> read.accept(node.range(number), node.source(number)));
         others.forEach((source, ranges) -> ranges.stream().forEach(range -> read.accept(range, source)));
     }
 
-    /** As text: the usual ones under no name, the others under their source's. */
+    /**
+     * Encodes the set as text: the default reads under the empty key, and the substitute reads under their source's
+     * address.
+     */
     Map<String, String> written() {
         Map<String, String> written = new TreeMap<>();
         written.put(USUAL, RangeBits.write(usual));

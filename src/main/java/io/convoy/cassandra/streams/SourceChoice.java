@@ -11,17 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the reads of one range, deterministically and with few streams.
+ * Selects the source replicas from which each target replica reads one range. The selection is deterministic and uses
+ * few streams.
  *
  * <ol>
- *   <li>What has been read already stays: it counts, and is not read again.
- *   <li>Each target has a source of its own that depends on the ring alone: one in its rack where there is one, else the next
- *       that the fewest others have. Where that one is down, the target reads another.
- *   <li>While the {@link QuorumCover} does not hold, the read is added that brings it nearest, from the same rack if possible.
- *   <li>Reads without which it still holds are left out again.
+ * <li>Completed reads are kept and are not repeated.
+ * <li>Each target gets a default source that depends only on the ring: one in its own rack if possible, otherwise the
+ * least used one. If that source is down, the target reads from a substitute.
+ * <li>While the {@link QuorumCover} is not satisfied, the read that reduces its deficit most is added, preferably
+ * within a rack.
+ * <li>Added reads that turn out to be redundant are removed.
  * </ol>
  *
- * <p>There is none only when so many sources are down that a quorum of them may be the only ones with some write.
+ * <p>The selection fails only if so many sources are down that they may be the only ones to hold some quorum write.
  */
 final class SourceChoice {
 
@@ -30,8 +32,10 @@ final class SourceChoice {
     private final Set<String> available;
 
     /**
-     * @param racks of all nodes, by address
-     * @param available the sources that are up
+     * Creates the selector for one range.
+     *
+     * @param racks the rack of every node, by address
+     * @param liveSources the source nodes that are up
      */
     SourceChoice(QuorumCover cover, Map<String, String> racks, Set<String> available) {
         this.cover = cover;
@@ -39,7 +43,10 @@ final class SourceChoice {
         this.available = available;
     }
 
-    /** Sources by target, those of {@code done} included; empty when too many sources are down. */
+    /**
+     * Returns the sources of each target, including {@code completedReads}. The result is empty if too many sources are
+     * down.
+     */
     Optional<Map<String, Set<String>>> choose(Map<String, Set<String>> done) {
         Map<String, Set<String>> reads = cover.noReads();
         done.forEach((target, sources) -> of(reads, target).addAll(sources));
@@ -65,7 +72,7 @@ final class SourceChoice {
         return Optional.of(reads);
     }
 
-    /** Which source each target reads when all are up. */
+    /** Returns the source from which each target reads when all sources are up. */
     private Map<String, String> ownSources() {
         Map<String, String> own = new LinkedHashMap<>();
         Map<String, Integer> used = new HashMap<>();
@@ -104,7 +111,10 @@ final class SourceChoice {
                         .thenComparingLong(read -> readers(read.source(), reads)));
     }
 
-    /** Of many sources no single read brings an estimate nearer: whoever reads from the fewest reads from one more. */
+    /**
+     * Gives one more source to the target that has the fewest. This is used when the deficit is only estimated, because
+     * no single read may then reduce it.
+     */
     private Optional<Read> another(Map<String, Set<String>> reads) {
         return cover.targets().stream()
                 .filter(target -> !of(reads, target).containsAll(up()))

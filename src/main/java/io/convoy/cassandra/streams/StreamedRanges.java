@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which ranges each node has streamed from which other, as seen by Convoy itself. What is remembered of another ring, or of a node
- * that was replaced, does not count.
+ * The ledger of the ranges that each new node has streamed from each source, as observed by Convoy. Stored entries are
+ * discarded if the ring has changed or the node has been replaced.
  */
 public final class StreamedRanges {
 
     private final Map<String, UsualReads> keyspaces = new TreeMap<>();
-    /** By keyspace, and then by target. */
+    /** The completed reads, by keyspace and then by new node. */
     private final Map<String, Map<String, SomeReads>> streamed = new HashMap<>();
 
-    /** Calls that were asked about before: to find the numbers of thousands of ranges takes a while. */
+    /** Caches each call's reads, because looking up the indexes of thousands of ranges is slow. */
     private final IdentityHashMap<RebuildCall, SomeReads> calls = new IdentityHashMap<>();
 
     public StreamedRanges(List<KeyspaceCopy> copies) {
@@ -28,9 +28,9 @@ public final class StreamedRanges {
     }
 
     /**
-     * Takes up again what was {@link #written}.
+     * Restores a ledger from the result of {@link #toStored}.
      *
-     * @param hostIds of the present targets, by address
+     * @param hostIds the host ids of the current new nodes, by address
      */
     public static StreamedRanges read(List<KeyspaceCopy> copies, WrittenRanges written, Map<String, String> hostIds) {
         StreamedRanges ledger = new StreamedRanges(copies);
@@ -50,7 +50,10 @@ public final class StreamedRanges {
                 .ifPresent(usual -> of(keyspace).put(target, SomeReads.read(usual.of(target), reads))));
     }
 
-    /** The usual reads of a keyspace, if the numbers that were written still mean the same. */
+    /**
+     * Returns the keyspace's default assignment if it still matches the stored fingerprint, so that the stored indexes
+     * are valid.
+     */
     private Optional<UsualReads> known(String keyspace, WrittenRanges written) {
         return Optional.ofNullable(keyspaces.get(keyspace))
                 .filter(usual -> usual.fingerprint().equals(written.keyspaces().get(keyspace)));
@@ -80,16 +83,16 @@ public final class StreamedRanges {
         return new WrittenRanges.Node(hostId, RangeBits.write(complete), reads);
     }
 
-    /** Takes note of a call that has ended well. */
+    /** Records a call that has succeeded. */
     public void done(RebuildCall call) {
         note(call, of(call.target(), call.keyspace()));
     }
 
     /**
-     * Takes note of what an older Convoy wrote down.
+     * Records ranges that an older Convoy version stored.
      *
-     * @param ring the fingerprint of the ranges that the keyspace had then
-     * @param ranges which of them, as {@link RangeBits} writes them
+     * @param ringFingerprint the fingerprint of the keyspace's ranges at that time
+     * @param ranges the streamed ranges, encoded by {@link RangeSetCodec}
      */
     public void done(String target, String keyspace, String source, String ring, String ranges) {
         Optional.ofNullable(keyspaces.get(keyspace))
@@ -108,7 +111,7 @@ public final class StreamedRanges {
         }
     }
 
-    /** What targets have streamed of it; one that has nothing may be missing. */
+    /** Returns the completed reads of a keyspace by new node. A node without any may be absent. */
     Map<String, SomeReads> of(String keyspace) {
         return streamed.computeIfAbsent(keyspace, ignored -> new HashMap<>());
     }
@@ -130,12 +133,12 @@ public final class StreamedRanges {
         });
     }
 
-    /** A call as text that {@link #call} understands for as long as the ring is the same. */
+    /** Encodes a call as text that {@link #decodeCall} can read for as long as the ring is unchanged. */
     public Map<String, String> written(RebuildCall call) {
         return of(call).written();
     }
 
-    /** The call that was written so, unless the ring is another one by now. */
+    /** Decodes a stored call, or returns empty if the ring has changed since it was stored. */
     public Optional<RebuildCall> call(
             String target, String keyspace, Map<String, String> reads, WrittenRanges written) {
         return known(keyspace, written).map(usual -> {

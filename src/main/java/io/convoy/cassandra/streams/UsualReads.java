@@ -12,8 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Who reads which range from whom while every source is up, in all keyspaces that are replicated alike. To make it costs as much as
- * the ring is large, so it is made once for each ring; what is remembered of a rebuild are numbers of these reads.
+ * The source from which each new node reads each range while every source is up. All keyspaces with the same
+ * replication share one assignment.
+ *
+ * <p>Computing it takes time proportional to the size of the ring, so it is done once for each ring. The stored
+ * progress of a rebuild refers to these reads by index.
  */
 public final class UsualReads {
 
@@ -32,9 +35,9 @@ public final class UsualReads {
     }
 
     /**
-     * As the public one.
+     * Creates the assignment with an existing cache.
      *
-     * @param choices of rings with the same replication factors
+     * @param selectionCache a cache that was used only for rings with the same replication factors
      */
     UsualReads(ReplicaRing ring, Sides sides, KnownChoices choices) {
         this.choices = choices;
@@ -68,7 +71,7 @@ public final class UsualReads {
         return sides.equals(now);
     }
 
-    /** Another one as soon as any number means another read. */
+    /** Returns a digest of the assignment. It changes whenever any index would refer to a different read. */
     String fingerprint() {
         return fingerprint;
     }
@@ -89,22 +92,22 @@ public final class UsualReads {
         return nodes.getOrDefault(target, NodeReads.NONE);
     }
 
-    /** All that this node reads; not to be changed. */
+    /** Returns the set of all default reads of this node. The caller must not modify it. */
     SomeReads all(String target) {
         return all.computeIfAbsent(target, ignored -> SomeReads.all(of(target)));
     }
 
-    /** Ranges for which there are too few sources even when all are up. */
+    /** Returns the ranges that have too few source replicas even when all sources are up. */
     BitSet unreadable() {
         return unreadable;
     }
 
-    /** The place of a range in the ring, or -1. */
+    /** Returns the index of a range in the ring, or -1 if there is no such range. */
     int place(TokenRange range) {
         return places.getOrDefault(range, -1);
     }
 
-    /** Which part of a keyspace's rows is in this range. */
+    /** Returns the fraction of a keyspace's rows that lies in this range. */
     double share(int range) {
         return shares[range];
     }

@@ -3,18 +3,19 @@ package io.convoy.cassandra.streams;
 import java.util.Map;
 
 /**
- * What nodes have streamed, in a form that is small enough to be written at every look.
+ * The stored form of {@link StreamedRanges}, which is compact enough to be written at every poll.
  *
- * @param keyspaces the fingerprint of the reads that the numbers mean, by keyspace
- * @param nodes by address
+ * @param keyspaces for each keyspace, the fingerprint of the source assignment to which the stored indexes refer
+ * @param nodes the ranges of each new node, by address
  */
 public record WrittenRanges(Map<String, String> keyspaces, Map<String, Node> nodes) {
 
     /**
-     * One node's.
+     * The ranges that one new node has streamed.
      *
-     * @param complete of which keyspaces, in their order, it has made all its usual reads and no other
-     * @param reads of the rest, by keyspace, as {@link SomeReads} writes them
+     * @param complete the encoded indexes, in name order, of the keyspaces for which the node has made exactly its
+     *     default reads
+     * @param reads the reads of the other keyspaces, by keyspace, as {@link RangeReadSet} encodes them
      */
     public record Node(String hostId, String complete, Map<String, Map<String, String>> reads) {}
 }

@@ -1,6 +1,7 @@
 /**
- * Decides which ranges each new node streams from which old ones, and in which calls, so that nothing is lost that a quorum has. Its
- * doors are {@link io.convoy.cassandra.streams.RebuildPlan} and {@link io.convoy.cassandra.streams.CallSchedule}.
+ * Decides which ranges each new node streams from which source nodes, and in which calls, so that no write that reached
+ * a quorum is lost. The entry points are {@link io.convoy.cassandra.streams.RebuildPlan} and {@link
+ * io.convoy.cassandra.streams.CallSchedule}.
  */
 @NullMarked
 package io.convoy.cassandra.streams;

@@ -25,7 +25,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cluster at one look: its ring, who of it is up, and its keyspaces. */
+/**
+ * The state of a cluster as one poll of a repair or comparison step reads it: the ring, the live nodes and the
+ * keyspaces.
+ */
 record ClusterLook(
         ClusterConnections link,
         CqlNode node,
@@ -47,7 +50,10 @@ record ClusterLook(
         return Optional.ofNullable(keyspaces.get(name));
     }
 
-    /** Whether what this node does not know has been dropped: another one may have heard of it already. */
+    /**
+     * Returns whether all live nodes have the same schema version. Only then does a keyspace or table that is missing
+     * from this snapshot count as dropped.
+     */
     boolean knowsAll() {
         return isOneSchema(ring, live);
     }
@@ -68,7 +74,7 @@ record ClusterLook(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Another name as soon as anything about the ranges of this keyspace is another. */
+    /** Returns a digest that changes whenever the keyspace's ranges or their replicas change. */
     String place(Keyspace keyspace) {
         return place(ring, keyspace.replication());
     }
@@ -77,7 +83,10 @@ record ClusterLook(
         return Digest.of(addressed(ring) + replication).brief();
     }
 
-    /** Commands are made of addresses, and a node may come back with another one. */
+    /**
+     * Describes the ring including node addresses. Repair commands refer to addresses, and a node may restart with a
+     * different one.
+     */
     private static String addressed(Ring ring) {
         return ring.fingerprint()
                 + ring.peers().stream()
@@ -86,16 +95,16 @@ record ClusterLook(
     }
 
     /**
-     * The commands that repair or compare a keyspace between these datacenters.
+     * Creates the ledger of the commands that repair or compare a keyspace between these datacenters.
      *
-     * @param coordinators nodes of one or all of them
+     * @param coordinators the nodes that may coordinate the commands, from one or all of the datacenters
      */
     RepairLedger ledger(
             Keyspace keyspace, List<String> datacenters, Set<String> coordinators, Optional<KeyspaceRepair> before) {
         return ledger(keyspace, datacenters, coordinators, before, PartChoice.ALL);
     }
 
-    /** The same, but only for some parts of the keyspace. */
+    /** Creates the ledger of the commands that repair or compare the selected parts of a keyspace. */
     RepairLedger ledger(
             Keyspace keyspace,
             List<String> datacenters,
@@ -127,7 +136,10 @@ record ClusterLook(
         return link.ranges().of(keyspace.name(), keyspace.replication(), addressed(ring), link.jmx(asked));
     }
 
-    /** Replicas that the ring does not list: without them a comparison would leave out whoever has taken their place. */
+    /**
+     * Returns the replicas that the ring does not list. If they were ignored, a comparison would omit the nodes that
+     * have replaced them.
+     */
     static Set<String> strangers(List<OwnedRange> ranges, Collection<String> ring) {
         Set<String> strangers = ranges.stream()
                 .flatMap(range -> range.replicas().stream())
@@ -144,7 +156,7 @@ record ClusterLook(
         return RepairSize.of(known.bytes(), its, keyspace.tables().size());
     }
 
-    /** With those replicas only that are on these nodes. */
+    /** Returns the ranges with only those replicas that are among the given nodes. */
     private static List<OwnedRange> ranges(KnownRanges.Known known, Set<String> nodes) {
         return known.ranges().stream()
                 .map(range -> new OwnedRange(
@@ -153,7 +165,7 @@ record ClusterLook(
                 .toList();
     }
 
-    /** Who has the rows of a keyspace, by the last token of each range. */
+    /** Returns the replicas of a keyspace's ranges, keyed by the last token of each range. */
     NavigableMap<Long, List<String>> owners(Keyspace keyspace, String asked) {
         NavigableMap<Long, List<String>> owners = new TreeMap<>();
         known(keyspace, asked)
@@ -162,7 +174,7 @@ record ClusterLook(
         return owners;
     }
 
-    /** The tables that are there now, views included. */
+    /** Returns the names of the keyspace's tables and materialised views. */
     static Stream<String> tables(Keyspace keyspace) {
         return keyspace.tables().stream().map(Keyspace.Table::name);
     }

@@ -1,6 +1,11 @@
 package io.convoy.cassandra.verify;
 
-/** Rows of a keyspace that were equal, in so many stretches of the ring where Merkle trees were not. */
+/**
+ * Counts the rows of a keyspace that proved equal in subranges whose Merkle trees differed.
+ *
+ * @param subranges the number of token subranges that were compared row by row
+ * @param rows the number of rows in them
+ */
 record ComparedRows(int stretches, long rows) {
 
     static final ComparedRows NONE = new ComparedRows(0, 0);

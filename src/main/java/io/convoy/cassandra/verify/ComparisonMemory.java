@@ -12,15 +12,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How far the comparison of two datacenters has come. It stays small: what is equal is counted, and only what is under way or
- * differs is told.
+ * The step memory of the comparison of two datacenters. It stays small, because equal data is only counted and details
+ * are kept only for parts that are in progress or differ.
  *
- * @param trees the comparisons of Merkle trees, by keyspace
- * @param open where they differed, and rows are compared
- * @param equal rows that were equal there, by keyspace
- * @param absent since when nodes have been down
- * @param seen the last look
- * @param scope empty before the first one
+ * @param trees the Merkle tree comparisons, by keyspace
+ * @param openParts the parts whose trees differed and that are being compared row by row
+ * @param equalRows the rows that proved equal in such parts, by keyspace
+ * @param downSince the time since which each down node has been down
+ * @param lastPolledAt the time of the last poll
+ * @param scope the scope of the comparison; empty before the first poll
  */
 record ComparisonMemory(
         Map<String, KeyspaceRepair> trees,
@@ -30,7 +30,7 @@ record ComparisonMemory(
         Instant seen,
         Optional<ComparisonScope> scope) {
 
-    /** As long as Cassandra keeps hints unless it is told otherwise: what a node missed in a longer absence never reaches it. */
+    /** Cassandra's default hint window. Writes that a node misses during a longer outage are never delivered to it. */
     private static final Duration HINTS_KEPT = Duration.ofHours(3);
 
     private static final int MOST_DIFFERENT = 200;
@@ -55,14 +55,20 @@ record ComparisonMemory(
         return new ComparisonMemory(trees, open, equal, absent, seen, Optional.of(known));
     }
 
-    /** What still holds now; nothing where nobody looked for so long that nodes may have missed writes. */
+    /**
+     * Loads the stored memory. It starts afresh if the last poll is older than the hint window, because nodes may have
+     * missed writes unobserved.
+     */
     static ComparisonMemory of(StepMemory<ComparisonMemory> memory, Instant now) {
         return memory.known()
                 .filter(known -> Duration.between(known.seen(), now).compareTo(HINTS_KEPT) < 0)
                 .orElseGet(() -> new ComparisonMemory(Map.of(), Map.of(), Map.of(), Map.of(), now));
     }
 
-    /** Nodes of which the last look did not know yet that they have missed writes for which nobody keeps hints any more. */
+    /**
+     * Returns the nodes whose outage has exceeded the hint window since the last poll. They have missed writes for
+     * which no hints are kept.
+     */
     Set<String> absentForLong(Instant now) {
         return absent.entrySet().stream()
                 .filter(node -> Duration.between(node.getValue(), now).compareTo(HINTS_KEPT) >= 0)
@@ -71,12 +77,15 @@ record ComparisonMemory(
                 .collect(Collectors.toSet());
     }
 
-    /** With who is down now: maybe since right after the last look. */
+    /**
+     * Returns the outage start of each node that is down now. A newly down node is assumed to have been down since the
+     * last poll.
+     */
     Map<String, Instant> absentAt(Set<String> down) {
         return down.stream().collect(Collectors.toMap(node -> node, node -> absent.getOrDefault(node, seen)));
     }
 
-    /** So many rows differ that it is time to say so, and to look for no more. */
+    /** Returns whether so many rows differ that the comparison should stop searching and report them. */
     boolean isEnough() {
         return open.values().stream()
                         .mapToLong(progress -> progress.different().size())
@@ -84,12 +93,12 @@ record ComparisonMemory(
                 >= MOST_DIFFERENT;
     }
 
-    /** How many parts are still to be read. */
+    /** Returns how many parts still have rows to read or to recheck. */
     long unread() {
         return open.values().stream().filter(progress -> !progress.isAtRest()).count();
     }
 
-    /** Another attempt reads again what could not be read. */
+    /** Resets the read failures, so that a retry of the step reads the unreadable parts again. */
     ComparisonMemory triedAnew() {
         Map<TablePart, StretchProgress> again = new TreeMap<>(open);
         again.replaceAll((part, progress) -> progress.triedAnew());

@@ -17,14 +17,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a comparison has found so far, in words. Pure.
+ * Turns the state of a datacenter comparison into a step outcome with its messages and evidence. It performs no I/O.
  *
- * @param keyspaces that are compared and still exist
- * @param failures why Merkle trees of some could not be compared
+ * @param keyspaces the compared keyspaces that still exist
+ * @param failures the reasons why the Merkle trees of some keyspaces could not be compared
  */
 record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, ComparisonMemory memory, List<String> failures) {
 
-    /** Rows that are told one by one. */
+    /** The maximum number of rows, or of repair commands, that a message lists. */
     private static final int TOLD = 5;
 
     private static final Duration SOON = Duration.ofMillis(300);
@@ -32,11 +32,12 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
     private static final Duration WHEN_NODES_ARE_DOWN = Duration.ofSeconds(5);
 
     /**
-     * What follows from it.
+     * Decides the outcome of the poll.
      *
-     * @param complete whether all Merkle trees have been compared
-     * @param busy whether the last look ended before its work did
-     * @param waived the reason for which somebody has accepted that restless rows are not compared
+     * @param treesComplete whether all Merkle trees have been compared
+     * @param busy whether the poll ended with work left that can continue at once
+     * @param acceptanceReason the operator's reason for accepting that constantly changing rows are not compared
+     * @param answerCommand the command with which an operator gives that acceptance
      */
     Outcome outcome(boolean complete, boolean busy, Optional<String> waived, String ask) {
         boolean enough = memory.isEnough();
@@ -69,7 +70,10 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         return new Outcome.Done(evidence);
     }
 
-    /** Lists the tables that an operator may waive; none while rows are known to differ or trees have failed. */
+    /**
+     * Lists the tables that an operator may waive. The list is empty while rows are known to differ or tree comparisons
+     * have failed.
+     */
     List<StepObjection> listUncomparableTables() {
         if (!failures.isEmpty() || !told(StretchProgress::different).isEmpty()) {
             return List.of();
@@ -87,7 +91,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .toList();
     }
 
-    /** What cannot be read while nodes are down is read when they are back. */
+    /** Returns whether parts are unreadable while nodes are down. Such parts are read again when the nodes are back. */
     private boolean missesNodes() {
         return !memory.absent().isEmpty() && memory.open().values().stream().anyMatch(StretchProgress::isUnreadable);
     }
@@ -109,7 +113,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         return wrong;
     }
 
-    /** Of the very partitions, where they are few. */
+    /** Suggests a repair command for each differing partition if there are few, and a full repair otherwise. */
     private String repairs() {
         List<String> repairs = memory.open().entrySet().stream()
                 .flatMap(part -> part.getValue().differentTokens().map(token -> repair(part.getKey(), token)))
@@ -124,7 +128,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 + part.table();
     }
 
-    /** Table by table. */
+    /** Returns one description for each table that has any of the selected rows. */
     private List<String> told(Function<StretchProgress, List<String>> rows) {
         Map<String, List<String>> byTable = memory.open().entrySet().stream()
                 .collect(Collectors.groupingBy(

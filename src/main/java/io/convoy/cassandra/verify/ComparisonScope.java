@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether all is compared, or what an earlier comparison leaves to be compared.
+ * Defines whether a comparison covers all data, or only what may have diverged since an earlier comparison.
  *
- * @param begun what all nodes said when this comparison began
- * @param since when that earlier one had begun; empty where all is compared
- * @param lacking nodes that may have missed a write since then
- * @param whole keyspaces that are compared in any case, because what a node missed may have been forgotten
+ * @param startSnapshot the hint-loss counters of all nodes when this comparison started
+ * @param previousStartedAt the start of the earlier comparison; empty if all data is compared
+ * @param nodesWithPossibleLoss the nodes that may have missed a write since then
+ * @param fullyComparedKeyspaces the keyspaces that are compared in full in any case, because their hints may have been
+ *     dropped unnoticed
  */
 record ComparisonScope(Mark begun, Optional<Instant> since, Set<String> lacking, Set<String> whole) {
 
@@ -29,7 +30,10 @@ record ComparisonScope(Mark begun, Optional<Instant> since, Set<String> lacking,
                 whole);
     }
 
-    /** The nodes whose parts of a keyspace are compared; empty where all are. */
+    /**
+     * Returns the nodes whose ranges of a keyspace must be compared. The result is empty if the whole keyspace must be
+     * compared.
+     */
     Optional<Set<String>> nodes(String keyspace) {
         return since.filter(at -> !whole.contains(keyspace)).map(at -> lacking);
     }

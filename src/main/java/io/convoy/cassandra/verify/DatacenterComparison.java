@@ -28,16 +28,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One look at two datacenters: it goes on with the comparison from where the last one left it. */
+/** Performs one poll of the comparison of two datacenters, continuing from the step memory. */
 final class DatacenterComparison {
 
-    /** So many keyspaces have their trees compared at the same time. */
+    /** The number of keyspaces whose Merkle trees are compared at the same time. */
     private static final int KEYSPACES = 4;
 
-    /** Each of them is enough to keep so many nodes busy, six of which read for one command. */
+    /**
+     * The number of cluster nodes for each concurrent preview command. About six nodes read their data for one command.
+     */
     private static final int NODES_OF_A_LANE = 16;
 
-    /** While so many parts wait to be read, no more are looked for. */
+    /** No further trees are compared while this many parts are waiting for their row comparison. */
     private static final int MOST_UNREAD = 200;
 
     private final VerifyDatacenter step;
@@ -71,12 +73,15 @@ final class DatacenterComparison {
         known.absentForLong(now).forEach(this::compareAgain);
     }
 
-    /** For the next look. */
+    /** Returns the state to store for the next poll. */
     ComparisonMemory memory() {
         return new ComparisonMemory(trees, open, equal, absent, now, scope);
     }
 
-    /** Why trees cannot be compared; empty while anything else goes on. */
+    /**
+     * Returns the reasons why trees could not be compared. A failed command is listed only when no other command of its
+     * keyspace can make progress.
+     */
     List<String> failures() {
         return failures;
     }
@@ -87,7 +92,7 @@ final class DatacenterComparison {
                 .toList();
     }
 
-    /** Whether the trees of everything that has not been dropped are compared. */
+    /** Returns whether the trees of every keyspace that has not been dropped have been compared. */
     boolean isComplete() {
         List<Keyspace> present = keyspaces();
         return (present.size() == step.keyspaces().size() || look.knowsAll())
@@ -104,7 +109,10 @@ final class DatacenterComparison {
         return PartChoice.of(step, scope, keyspace.name());
     }
 
-    /** Where a datacenter has no replicas any more, nothing differs, and nothing is proved. */
+    /**
+     * Describes each datacenter in which the keyspace has no replicas. A comparison would find no difference there, but
+     * would prove nothing.
+     */
     static List<String> ofOneSide(Keyspace keyspace, List<String> datacenters) {
         return datacenters.stream()
                 .filter(datacenter -> keyspace.replication().isPerDatacenter()
@@ -134,7 +142,10 @@ final class DatacenterComparison {
         }
     }
 
-    /** Cassandra neither hints nor counts a missed counter update, so counters are read even where the marks let the trees be skipped. */
+    /**
+     * Schedules counter tables for row comparison in keyspaces whose tree comparison is partly skipped. Cassandra
+     * neither hints nor counts a missed counter update, so the hint-loss counters say nothing about them.
+     */
     void openUnhintedCounters() {
         List<Stretch> wholeRing =
                 Stretch.of(List.of(new TokenRange(String.valueOf(Long.MIN_VALUE), String.valueOf(Long.MAX_VALUE))));
@@ -147,7 +158,7 @@ final class DatacenterComparison {
         }
     }
 
-    /** Reads no rows of the tables, given as {@code keyspace.table}, that match. */
+    /** Excludes the matching tables from the row comparison. The predicate receives names as {@code keyspace.table}. */
     void leaveOut(Predicate<String> isWaived) {
         open.keySet().stream()
                 .map(TablePart::qualifiedTable)
@@ -180,7 +191,7 @@ final class DatacenterComparison {
         });
     }
 
-    /** Where trees differ, or say nothing, rows are compared. */
+    /** Schedules a row comparison wherever a completed preview found differing trees or gave no result. */
     private void see(RepairExecution.Ended ended) {
         Keyspace keyspace = look.keyspace(ended.command().keyspace()).orElseThrow();
         Map<String, List<TokenRange>> different = PreviewReport.of(ended.words())
@@ -193,10 +204,10 @@ final class DatacenterComparison {
                                 open.put(new TablePart(keyspace.name(), table, stretch), StretchProgress.notBegun())));
     }
 
-    /** Each lane compares one part after the other until the deadline. */
+    /** Compares the rows of the open parts until the deadline. Several workers each take one part at a time. */
     void compareRows(Allowance allowance, long deadlineNanos) {
         enough = memory().isEnough();
-        // What could not be read comes last: its timeouts would leave no time for the others.
+        // Parts that failed before come last, because their timeouts would leave no time for the others.
         Queue<TablePart> parts = open.entrySet().stream()
                 .sorted(Comparator.comparingInt(part -> part.getValue().failures()))
                 .map(Map.Entry::getKey)
@@ -228,7 +239,7 @@ final class DatacenterComparison {
                 part.qualifiedTable(), ignored -> RowComparison.of(look.node(), part.keyspace(), part.table())));
         if (table.isEmpty()) {
             if (look.knowsAll()) {
-                // It has been dropped.
+                // The table has been dropped.
                 open.remove(part);
             }
             return;

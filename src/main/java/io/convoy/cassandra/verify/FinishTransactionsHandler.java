@@ -22,9 +22,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finishes lightweight transactions whose client got no answer: accepted by a quorum of one datacenter, and yet unwritten. The next one on
- * the same row would finish them, but only there. Only keyspaces are looked at in which a node has coordinated some: applications are down
- * meanwhile.
+ * Runs Paxos repairs to finish lightweight transactions that a quorum of one datacenter accepted but that were never
+ * committed, because the client got no answer. The next transaction on the same row would finish them, but only in that
+ * datacenter.
+ *
+ * <p>The applications are down during this step, so it repairs only keyspaces in which a node has coordinated
+ * transactions.
  */
 @Singleton
 public final class FinishTransactionsHandler
@@ -36,9 +39,10 @@ public final class FinishTransactionsHandler
     private final KnownCovers covers = new KnownCovers();
 
     /**
-     * How far it is.
+     * The step memory of the Paxos repairs.
      *
-     * @param used keyspaces with transactions
+     * @param keyspacesWithTransactions the keyspaces that need a repair
+     * @param byKeyspace the progress of each keyspace's repair
      */
     record Repairs(List<String> used, Map<String, KeyspaceRepair> byKeyspace) {
         Repairs {
@@ -95,7 +99,7 @@ public final class FinishTransactionsHandler
         return look.ledger(keyspace, datacenters, look.nodes(datacenters), Optional.ofNullable(known));
     }
 
-    /** Since the nodes were started. */
+    /** Returns the step's keyspaces in which a live node has coordinated a transaction since it started. */
     private List<String> used(FinishTransactions step, ClusterLook look) {
         ClusterConnections link = look.link();
         return step.keyspaces().stream()

@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Which of many thousand commands have ended, as text that stays short: they end nearly in their order, so it counts how many have
- * not, how many then have, and so on.
+ * Encodes a bit set as the alternating lengths of its runs of clear and set bits. It stores which of thousands of
+ * repair commands have completed. They complete roughly in order, so the text stays short.
  */
 final class IndexRuns {
 

@@ -4,12 +4,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far the commands of one keyspace have come. They are known by their number in {@link RepairCover}'s order.
+ * The stored progress of one keyspace's repair commands, which are identified by their index in the order of {@link
+ * RepairCommandPlanner}.
  *
- * @param ring for which they were made: on another one they are others
- * @param size with which they were made
- * @param commands how many there are
- * @param ended which of them have ended well, as {@link IndexRuns} writes it
+ * @param placementFingerprint identifies the ring for which the commands were created; another ring needs other
+ *     commands
+ * @param size the size estimate with which they were created
+ * @param completed the indexes of the commands that succeeded, encoded by {@link RunLengthCodec}
+ * @param running the commands in progress, by index
+ * @param attempts the failed attempts of each command, by index
  */
 record KeyspaceRepair(
         String ring,

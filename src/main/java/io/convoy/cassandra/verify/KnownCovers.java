@@ -6,14 +6,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The commands of keyspaces that were looked at lately: in a large ring they are many thousand, and the same at each look. */
+/**
+ * An LRU cache of the repair commands of keyspaces. A large ring has thousands of commands, and they are the same at
+ * every poll.
+ */
 final class KnownCovers {
 
     private static final int MOST = 12;
 
     private final Map<Key, List<RepairCommand>> covers = new LinkedHashMap<>(MOST, 0.75f, true);
 
-    /** What commands depend on. */
+    /** The inputs that determine a keyspace's commands. */
     record Key(String keyspace, String ring, Set<String> coordinators, RepairSize size) {}
 
     synchronized List<RepairCommand> of(Key key, Supplier<List<RepairCommand>> maker) {

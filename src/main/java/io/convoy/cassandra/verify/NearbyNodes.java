@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Through which node a part is read: one that has its rows, so that reading is spread over a datacenter as they are. */
+/**
+ * Selects the node through which a table part is read. It prefers a replica of the part, so that the reads are spread
+ * over the datacenter like the data.
+ */
 final class NearbyNodes {
 
     private final ClusterLook look;
@@ -21,7 +24,11 @@ final class NearbyNodes {
         this.look = look;
     }
 
-    /** @param failures how often in a row it could not be read: each time through another node */
+    /**
+     * Returns the coordinator for reading the part in one datacenter.
+     *
+     * @param failures the number of consecutive failed reads; each failure selects another node
+     */
     CqlNode of(String datacenter, Keyspace keyspace, TablePart part, int failures) {
         Set<String> up = look.nodes(List.of(datacenter));
         up.retainAll(look.live());
@@ -38,7 +45,10 @@ final class NearbyNodes {
         return look.link().cql(choose(owning, up, failures));
     }
 
-    /** An owner that is up; after a failure the next one, and when all have failed any other node. */
+    /**
+     * Returns a live replica. Each failure selects the next one, and after all replicas have failed, the other live
+     * nodes follow.
+     */
     static String choose(List<String> owners, Set<String> up, int failures) {
         List<String> order = Stream.concat(owners.stream().filter(up::contains), up.stream())
                 .distinct()

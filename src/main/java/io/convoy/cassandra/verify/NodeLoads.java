@@ -3,7 +3,10 @@ package io.convoy.cassandra.verify;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What nodes do for commands that run at the same time. Small ones share a node; a large one has its nodes for itself. Pure. */
+/**
+ * Tracks the load that concurrent repair commands put on each node. Small commands can share a node, whereas a large
+ * one uses its nodes exclusively.
+ */
 final class NodeLoads {
 
     private final Map<String, Long> bytes = new HashMap<>();

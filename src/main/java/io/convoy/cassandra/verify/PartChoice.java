@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which parts of a keyspace are compared. Pure.
+ * Selects the parts of a keyspace that are compared, where a part is the ranges of one repair command.
  *
- * @param percent a sample of so many, chosen at random; all where it is empty
- * @param nodes only parts of which one of them has a replica; any where it is empty
+ * @param percent the size of a random sample; empty to compare all parts
+ * @param nodes restricts the comparison to parts with a replica on one of these nodes; empty for no restriction
  */
 record PartChoice(Optional<Integer> percent, Optional<Set<String>> nodes) {
 
@@ -31,14 +31,17 @@ record PartChoice(Optional<Integer> percent, Optional<Set<String>> nodes) {
                 scope.flatMap(known -> known.nodes(keyspace)));
     }
 
-    /** Another name for the place of a keyspace as soon as other parts of it are meant. */
+    /**
+     * Combines a keyspace's placement fingerprint with this selection, so that the result changes whenever other parts
+     * are selected.
+     */
     String named(String place) {
         return equals(ALL)
                 ? place
                 : Digest.of(place + percent + nodes.map(TreeSet::new)).brief();
     }
 
-    /** Those that are compared, in the same order, and the same ones whenever the place has the same name. */
+    /** Returns the selected commands in their original order. The same fingerprint always gives the same selection. */
     List<RepairCommand> of(List<RepairCommand> all, String place) {
         List<RepairCommand> parts = all.stream()
                 .filter(part -> nodes.isEmpty() || !Collections.disjoint(part.nodes(), nodes.get()))
@@ -58,7 +61,10 @@ record PartChoice(Optional<Integer> percent, Optional<Set<String>> nodes) {
                 .toList();
     }
 
-    /** What so many equal parts prove of the others, as a sentence; empty where there are none. */
+    /**
+     * Returns a sentence that states what this many equal parts prove about the rest. The result is empty if no sample
+     * was compared.
+     */
     Optional<String> certainty(int compared) {
         return percent.filter(share -> compared > 0)
                 .map(share -> String.format(

@@ -9,13 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a preview repair says at its end. Pure.
+ * The parsed result of a preview repair.
  *
- * @param different tables of which replicas differ, each with the ranges where they do; no ranges where Cassandra does not list all
+ * @param inSync whether Cassandra reported no differences
+ * @param differingRangesByTable the tables whose replicas differ, each with the differing ranges; the list is empty if
+ *     Cassandra did not print all of them
  */
 record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
 
-    /** Stands for the words of a preview that never came to its end, because the keyspace's tables came and went. */
+    /**
+     * The status text for a preview that never completed because the keyspace's tables kept being created and dropped.
+     */
     static final String TABLES_CHANGED = "tables changed during the comparison";
 
     static final String NOTHING_TO_DO = "nothing to do";
@@ -43,10 +47,11 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
     }
 
     /**
-     * The tables of which rows are to be compared, each with the ranges where; no ranges where it is all that was previewed.
+     * Returns the tables whose rows must be compared, each with its ranges. An empty list means all ranges of the
+     * preview.
      *
-     * @param tables all that the keyspace has
-     * @param counters those with counters: a preview leaves them out, whatever it says of the other tables
+     * @param tables all tables of the keyspace
+     * @param counterTables the counter tables, which a preview always skips
      */
     Map<String, List<TokenRange>> toRead(List<String> tables, List<String> counters) {
         Map<String, List<TokenRange>> read = new TreeMap<>(inSync ? Map.of() : different);
@@ -54,7 +59,7 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> different) {
         return read;
     }
 
-    /** Cassandra lists the first thirty. */
+    /** Parses the ranges in a line. Cassandra prints only the first thirty. */
     private static List<TokenRange> ranges(String line) {
         List<TokenRange> ranges = new ArrayList<>();
         Matcher range = RANGE.matcher(line);

@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Ranges of one keyspace that one node, a replica of all of them, repairs or compares as coordinator.
+ * One repair or preview of some ranges of a keyspace. Its coordinator is a replica of all of these ranges.
  *
- * @param nodes all that read their data for it
- * @param bytes that each of them reads, about
- * @param trees that are built for it
+ * @param nodes the nodes that read their data for the command
+ * @param bytesPerNode the approximate amount that each of them reads
+ * @param treeCount the number of Merkle trees that are built
  */
 record RepairCommand(
         String coordinator, String keyspace, List<TokenRange> ranges, Set<String> nodes, long bytes, int trees) {
 
-    /** How a command goes about it. */
+    /** The kinds of repair that a command can run. */
     enum Kind {
         REPAIR("NONE"),
-        /** Lightweight transactions that were left half done are finished, and no data is compared. */
+        /** A Paxos-only repair, which finishes incomplete lightweight transactions and compares no data. */
         TRANSACTIONS("NONE"),
-        /** Merkle trees are compared and nothing is streamed. */
+        /** A preview repair, which compares Merkle trees and streams nothing. */
         PREVIEW("ALL");
 
         private final String previewKind;
@@ -38,9 +38,9 @@ record RepairCommand(
     }
 
     /**
-     * As {@code repairAsync} takes them.
+     * Returns the options for the JMX operation {@code repairAsync}.
      *
-     * @param tables the only ones that are meant; all where there are none
+     * @param tables the tables to repair; empty means all
      */
     Map<String, String> options(Kind kind, Set<String> datacenters, List<String> tables) {
         Map<String, String> options = new HashMap<>();

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The commands that repair or compare a keyspace: few nodes coordinate them, and each has no more bytes and trees than
- * {@link RepairSize} allows, or a single range. Pure: the same ring gives the same commands in the same order.
+ * Splits the repair or comparison of a keyspace into commands, using few coordinators. Each command stays within the
+ * limits of {@link RepairSize} on bytes and trees, unless it has only a single range. The same ring always gives the
+ * same commands in the same order.
  */
 final class RepairCover {
 
@@ -31,9 +32,9 @@ final class RepairCover {
     }
 
     /**
-     * Every range that has a replica among the coordinators.
+     * Returns the commands that cover every range with a replica among the coordinators.
      *
-     * @param owned with those replicas only that take part
+     * @param ownedRanges the ranges, each with only the replicas that take part
      */
     static List<RepairCommand> of(String keyspace, List<OwnedRange> owned, Set<String> coordinators, RepairSize size) {
         Map<String, Integer> counts = new TreeMap<>();
@@ -54,7 +55,7 @@ final class RepairCover {
         return inTurns(byCoordinator);
     }
 
-    /** How many open ranges each coordinator has a replica of. */
+    /** Adjusts the number of unassigned ranges of each coordinator that is a replica of this range. */
     private static void count(OwnedRange range, Set<String> coordinators, Map<String, Integer> counts, int more) {
         range.replicas().stream()
                 .filter(coordinators::contains)
@@ -62,7 +63,7 @@ final class RepairCover {
         counts.values().removeIf(open -> open == 0);
     }
 
-    /** One of each coordinator, then the next of each: those that follow each other mostly need other nodes. */
+    /** Interleaves the coordinators' commands, so that consecutive commands mostly need different nodes. */
     private static List<RepairCommand> inTurns(List<List<RepairCommand>> byCoordinator) {
         int longest = byCoordinator.stream().mapToInt(List::size).max().orElse(0);
         return IntStream.range(0, longest)

@@ -16,13 +16,15 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Has nodes carry out repair commands, as many at a time as {@link NodeLoads} admits, and follows them. A command is begun again
- * when its coordinator was restarted, and a few times when it failed: tables come and go in the middle of the customers' own work.
- * One whose status Cassandra has forgotten, as it does after a day, goes on as long as the node works at it.
+ * Starts repair commands on the nodes, as many at a time as {@link RepairLoadTracker} admits, and polls their status.
+ *
+ * <p>A command is started again if its coordinator restarted. A failed command is retried a few times, because
+ * applications may create and drop tables during a repair. Cassandra forgets a command's status after a day; such a
+ * command counts as running for as long as the node is still working on it.
  */
 final class RepairExecution {
 
-    /** Begun at one look. */
+    /** The maximum number of commands that one poll starts. */
     private static final int MOST_BEGUN = 64;
 
     private final ClusterConnections link;
@@ -32,13 +34,16 @@ final class RepairExecution {
     private final List<String> only;
     private final Map<String, String> tables = new HashMap<>();
 
-    /** Begun again at the next look only: by then tables that come and go have changed. */
+    /**
+     * The commands that failed in this poll. They are retried only in the next one, when short-lived tables have had
+     * time to change.
+     */
     private final Set<Entry> failed = new HashSet<>();
 
-    /** A command that has ended, and what its coordinator reported. */
+    /** A completed command and the status text that its coordinator reported. */
     record Ended(RepairCommand command, String words) {}
 
-    /** A command at one look. */
+    /** Identifies a command by its ledger and its index. */
     private record Entry(RepairLedger ledger, int number) {
 
         RepairCommand command() {
@@ -46,7 +51,10 @@ final class RepairExecution {
         }
     }
 
-    /** What a node says of a command: that it runs, or how it ended; neither where it does not know. */
+    /**
+     * The status that a coordinator reports for a command. At most one component is present; all are empty if the node
+     * does not know the command.
+     */
     private record Answer(Optional<RunningRepair> running, Optional<String> result, Optional<String> failure) {
 
         static final Answer LOST = new Answer(Optional.empty(), Optional.empty(), Optional.empty());
@@ -64,7 +72,11 @@ final class RepairExecution {
         }
     }
 
-    /** @param only the tables that are meant; all where there are none */
+    /**
+     * Creates a runner for one poll.
+     *
+     * @param tableFilter the tables to repair; empty means all
+     */
     RepairExecution(
             ClusterConnections link,
             Executor threads,
@@ -79,10 +91,11 @@ final class RepairExecution {
     }
 
     /**
-     * Looks at what is under way, then begins what there is room for.
+     * Polls the running commands, starts further ones within the limits, and returns those that have completed.
      *
-     * @param live only among these can anything begin
-     * @param most how many may run; with one, the cluster is left to its clients in between
+     * @param liveNodes the nodes that are up; a command starts only if all of its nodes are
+     * @param maxRunning the maximum number of running commands; a limit of one leaves the cluster to its clients
+     *     between commands
      */
     List<Ended> advance(List<RepairLedger> ledgers, Set<String> live, int most) {
         List<Ended> ended = new ArrayList<>();
@@ -121,7 +134,10 @@ final class RepairExecution {
         return next;
     }
 
-    /** Nodes that do not answer now are asked again at the next look. */
+    /**
+     * Queries the coordinators and returns the statuses by position in {@code entries}. A node that does not answer is
+     * queried again in the next poll.
+     */
     private Map<Integer, Answer> ask(List<Entry> entries, java.util.function.Function<Entry, Answer> question) {
         Map<String, Entry> byName = new LinkedHashMap<>();
         entries.forEach(entry -> byName.put(String.valueOf(byName.size()), entry));
@@ -193,7 +209,10 @@ final class RepairExecution {
         }
     }
 
-    /** A name for the tables that a keyspace has now, read once before commands begin and once after. */
+    /**
+     * Returns a digest of the keyspace's current tables. It is read at most once while polling commands and once while
+     * starting new ones.
+     */
     private String tables(Entry entry) {
         return tables.computeIfAbsent(entry.command().keyspace(), keyspace -> Schema.tablesOf(link.anyCql(), keyspace));
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Repairs every range of a keyspace between the replicas of these datacenters. */
+/** Runs a full repair of every range of a keyspace between the replicas in the step's datacenters. */
 @Singleton
 public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, KeyspaceRepair> {
 
@@ -47,7 +47,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         return advance(step, List.of(), context, memory);
     }
 
-    /** As the step says, but only these tables; all where there are none. */
+    /** Advances the repair of the given tables only; an empty list means all tables. */
     Outcome advance(RepairKeyspace step, List<String> tables, StepContext context, StepMemory<KeyspaceRepair> memory) {
         ClusterLook look = ClusterLook.at(links.to(context.cluster()), covers);
         Optional<Keyspace> keyspace = look.keyspace(step.keyspace());

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** The commands of one keyspace at one look, and how each of them stands. */
+/** Tracks, during one poll, which repair commands of a keyspace are pending, running, failed or completed. */
 final class RepairLedger {
 
-    /** Enough to find some for all nodes. */
+    /** A limit that still leaves enough candidates to keep all nodes busy. */
     private static final int MOST_OPEN = 2_000;
 
     private final String ring;
@@ -23,11 +23,11 @@ final class RepairLedger {
     private final Map<Integer, RepairTries> tries;
 
     /**
-     * A keyspace whose commands are to be carried out.
+     * Creates the ledger for a keyspace's commands.
      *
-     * @param ring a name for the ring and the keyspace's place in it
-     * @param size with which the commands were made
-     * @param before what is known of them, if it is about the same ones
+     * @param placementFingerprint identifies the ring and the keyspace's replica placement
+     * @param size the size estimate with which the commands were created
+     * @param previousProgress the stored progress; it is ignored if its fingerprint differs
      */
     RepairLedger(String ring, RepairSize size, List<RepairCommand> commands, Optional<KeyspaceRepair> before) {
         Optional<KeyspaceRepair> known = before.filter(repair -> repair.ring().equals(ring));
@@ -39,7 +39,7 @@ final class RepairLedger {
         this.tries = new TreeMap<>(known.map(KeyspaceRepair::tries).orElse(Map.of()));
     }
 
-    /** For the next look. */
+    /** Returns the progress to store for the next poll. */
     KeyspaceRepair memory() {
         return new KeyspaceRepair(ring, size, commands.size(), IndexRuns.write(ended), running, tries);
     }
@@ -56,7 +56,7 @@ final class RepairLedger {
         return Map.copyOf(running);
     }
 
-    /** Those that could begin now, the first of many. */
+    /** Returns the indexes of the first commands that could start now. */
     List<Integer> open(Set<String> live) {
         return IntStream.range(0, commands.size())
                 .filter(number -> !ended.get(number) && !running.containsKey(number))
@@ -67,7 +67,7 @@ final class RepairLedger {
                 .toList();
     }
 
-    /** Nodes without which some command cannot begin. */
+    /** Returns the down nodes that some incomplete command needs. */
     Set<String> missing(Set<String> live) {
         Set<String> missing = new TreeSet<>();
         IntStream.range(0, commands.size())
@@ -81,7 +81,7 @@ final class RepairLedger {
         running.put(number, repair);
     }
 
-    /** Nobody knows any more what became of it. */
+    /** Removes the command from the running ones without a result, so that it can be started again. */
     void lost(int number) {
         running.remove(number);
     }
@@ -100,12 +100,15 @@ final class RepairLedger {
         tries.put(number, made);
     }
 
-    /** What has failed too often begins again with the next attempt. */
+    /** Resets the commands that have failed too often, so that a retry of the step starts them again. */
     void forgive() {
         tries.values().removeIf(RepairTries::exhausted);
     }
 
-    /** What this node took part in is done again: it has missed writes that nobody keeps for it any more. */
+    /**
+     * Marks every completed command that involved this node as pending, because the node has missed writes for which no
+     * hints are kept.
+     */
     void reopen(String node) {
         ended.stream().filter(number -> command(number).nodes().contains(node)).forEach(ended::clear);
     }
@@ -114,7 +117,7 @@ final class RepairLedger {
         return ended.cardinality() == commands.size();
     }
 
-    /** Why it gets no further: everything else has ended. */
+    /** Returns the reason why a command failed too often, but only once no other command can make progress. */
     Optional<String> failure() {
         boolean goesOn = !running.isEmpty()
                 || IntStream.range(0, commands.size())

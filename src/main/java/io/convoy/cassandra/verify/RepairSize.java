@@ -5,25 +5,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much a keyspace holds, and so into how many pieces it is cut. Pure.
+ * The estimated size of a keyspace, which determines how its repair is split into commands.
  *
- * @param bytes of one copy of everything
- * @param tables each of which has a Merkle tree of its own
+ * @param bytes the size of a single copy of the data
+ * @param tables the number of tables, each of which has its own Merkle tree
  */
 record RepairSize(long bytes, int tables) {
 
-    /** What a node reads in two minutes: a command that is lost costs no more, and its trees fit into any coordinator's memory. */
+    /**
+     * About what a node reads in two minutes. A lost command costs no more than that, and its trees fit into any
+     * coordinator's memory.
+     */
     static final long MOST_BYTES = 4L << 30;
 
-    /** Cassandra builds the trees of a command all at once. */
+    /** Limits the trees of one command, because Cassandra builds them all at once. */
     static final int MOST_TREES = 256;
 
-    /** A tree has no more leaves than there are partitions: all trees of so little data count as one. */
+    /**
+     * The size below which all of a keyspace's trees count as one. They are small, because a tree has no more leaves
+     * than there are partitions.
+     */
     private static final long SMALL = 64L << 20;
 
     private static final double RING = Math.pow(2, 64);
 
-    /** From what one node has on its disks of the ranges that it owns. */
+    /** Extrapolates the keyspace's size from one node's data and the ranges that it owns. */
     static RepairSize of(long onOneNode, List<TokenRange> itsRanges, int tables) {
         double share = itsRanges.stream().mapToDouble(RepairSize::share).sum();
         long bytes = share == 0 ? onOneNode : (long) (onOneNode / Math.min(1, share));
@@ -34,7 +40,7 @@ record RepairSize(long bytes, int tables) {
         return (long) (bytes * share(range));
     }
 
-    /** Equal parts of a range, none of which is too large. */
+    /** Splits a range into equal pieces, none of which exceeds the byte limit of a command. */
     List<TokenRange> pieces(TokenRange range) {
         long count = bytes(range) / MOST_BYTES + 1;
         if (count == 1) {
@@ -42,7 +48,7 @@ record RepairSize(long bytes, int tables) {
         }
         long left = Long.parseLong(range.left());
         long width = Long.parseLong(range.right()) - left;
-        // Tokens wrap around as numbers of 64 bits do; a width of 0 is the whole ring.
+        // Tokens wrap around like 64-bit integers, and a width of 0 means the whole ring.
         long step = Long.divideUnsigned(width == 0 ? -1 : width, count);
         List<TokenRange> pieces = new ArrayList<>();
         for (long i = 0; i < count; i++) {

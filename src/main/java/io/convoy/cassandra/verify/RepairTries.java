@@ -5,11 +5,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How often one repair command has failed, and which states of its keyspace's tables were seen meanwhile. Only all tries
- * together tell whether tables came and went: one that is made and dropped between two looks leaves the state as it was.
+ * The failed attempts of one repair command, and the states of its keyspace's tables during them.
  *
- * @param tables digests of the tables' names and ids
- * @param why the last one failed
+ * <p>The states are collected over all attempts, because a table that is created and dropped between two polls leaves
+ * the state unchanged.
+ *
+ * @param failures the number of failed attempts
+ * @param tableFingerprints the distinct digests of the tables' names and ids
+ * @param lastFailure the reason for the latest failure
  */
 record RepairTries(int failures, SortedSet<String> tables, String why) {
 

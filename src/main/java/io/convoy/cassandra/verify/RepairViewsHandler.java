@@ -11,7 +11,7 @@ import io.convoy.plan.model.CassandraStep.RepairViews;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Repairs the materialized views of a keyspace, those that it has now, and none of its tables. */
+/** Repairs the materialized views that a keyspace currently has, but none of its base tables. */
 @Singleton
 final class RepairViewsHandler implements StepHandler<RepairViews, KeyspaceRepair> {
 

@@ -1,9 +1,9 @@
 package io.convoy.cassandra.verify;
 
 /**
- * A command under way.
+ * A repair command that is running on its coordinator.
  *
- * @param number that its coordinator gave it
- * @param nodeStarted since when that node runs: one that was restarted counts from one again
+ * @param number the command number that the coordinator assigned
+ * @param nodeStarted the coordinator's start time; a restarted node numbers its commands from one again
  */
 record RunningRepair(int number, long nodeStarted) {}

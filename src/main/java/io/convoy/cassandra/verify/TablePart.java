@@ -2,10 +2,10 @@ package io.convoy.cassandra.verify;
 
 import io.convoy.cassandra.rows.Stretch;
 
-/** Some of a table's rows. */
+/** The rows of one table within one token subrange. */
 record TablePart(String keyspace, String table, Stretch stretch) implements Comparable<TablePart> {
 
-    /** Of {@link #toString}: by this name JSON finds it. */
+    /** Parses the format of {@link #toString}. Jackson finds this method by its name. */
     static TablePart fromString(String text) {
         String[] parts = text.split("\\|", -1);
         return new TablePart(parts[0], parts[1], new Stretch(Long.parseLong(parts[2]), Long.parseLong(parts[3])));

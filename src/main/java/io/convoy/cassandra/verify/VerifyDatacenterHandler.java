@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Proves that two datacenters hold the same data, without streaming any.
+ * Verifies that two datacenters hold the same data, without streaming any.
  *
  * <ol>
- *   <li>Cassandra's preview repair compares Merkle trees of all replicas, part by part of the ring. Where they are equal, all is
- *       said.
- *   <li>Where they are not, writes may have been under way, or single replicas may have been stale before the move; and where
- *       applications make and drop tables all the time, no trees come to be compared. So what counts is compared there, and only
- *       there: what a quorum reads here with what a quorum reads there, row by row.
+ * <li>Cassandra's preview repair compares the Merkle trees of all replicas, one part of the ring at a time. Parts with
+ * equal trees need no further check.
+ * <li>Trees can differ because writes were in flight or single replicas were stale before the migration. They cannot be
+ * compared at all if applications keep creating and dropping tables. Only in these parts, the rows that a quorum of
+ * each datacenter returns are compared one by one.
  * </ol>
  */
 @Singleton
@@ -119,7 +119,11 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 .map(table -> "Table " + table + " is waived: the statements above do not cover it");
     }
 
-    /** Rows that were accepted as restless get another chance in the second comparison, but not in every later one. */
+    /**
+     * Saves the hint-loss counters, so that a later comparison can skip what cannot have diverged. If a first
+     * comparison skipped constantly changing rows, nothing is saved and the second checks them again. A repeated
+     * comparison always saves.
+     */
     private void keepMark(
             VerifyDatacenter step, StepContext context, ClusterLook look, DatacenterComparison comparison) {
         if (!comparison.memory().open().isEmpty() && !step.again().orElse(false)) {
@@ -141,7 +145,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         return step.standstill().orElse(false);
     }
 
-    /** Where every write that a node missed was kept for it, what was equal before is equal now. */
+    /**
+     * Determines what must be compared. Data that was equal earlier is still equal if hints were kept for every write
+     * that a node missed since.
+     */
     private ComparisonScope scope(VerifyDatacenter step, StepContext context, ClusterLook look) {
         Mark now = NodeCounts.mark(look.link(), look.ring().addresses(), context.now(), links.threads());
         Set<String> unhinted = look.keyspaces().values().stream()
@@ -157,7 +164,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 unhinted);
     }
 
-    /** While clients wait, they are served between two looks. */
+    /**
+     * Returns whether the next poll should follow at once. If clients see high latency, a longer pause lets the nodes
+     * serve them.
+     */
     private static boolean isBusy(DatacenterComparison comparison, long deadlineNanos, Allowance allowance) {
         boolean more = System.nanoTime() - deadlineNanos >= 0
                 || comparison.memory().open().isEmpty();

@@ -1,6 +1,6 @@
 /**
- * Proves that two datacenters hold the same data, and repairs them where they do not. Nobody imports it: the
- * container finds what is in it.
+ * Verifies that two datacenters hold the same data, and runs repairs. No other package imports this one; its step
+ * handlers are discovered through CDI.
  */
 @NullMarked
 package io.convoy.cassandra.verify;

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Compares the ring and the keyspaces of a cluster in a run with what its plan makes of them: two queries to one node. While nodes are
- * being rebuilt, each is also asked for repairs, none of which is Convoy's then.
+ * Detects drift by comparing a cluster's ring and keyspaces, read from one node, with what its plan expects. During a
+ * rebuild it also asks every node for running repairs, because Convoy starts none at that time.
  */
 @Singleton
 final class CassandraChangeProbe implements ChangeProbe {

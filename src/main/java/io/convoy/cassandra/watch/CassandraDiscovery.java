@@ -21,7 +21,10 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a running Cassandra cluster: one CQL address is enough, and JMX tells the sizes where it can be reached. */
+/**
+ * Builds the inventory entry of a running Cassandra cluster from one CQL address. The data size is read over JMX, if
+ * that is reachable.
+ */
 @Singleton
 final class CassandraDiscovery implements ClusterDiscovery {
 
@@ -46,19 +49,22 @@ final class CassandraDiscovery implements ClusterDiscovery {
             Ring ring = Ring.of(link, node);
             return DiscoveredCluster.of(ring, dataSize(link, ring), access);
         } catch (Credentials.UnreadableSecret e) {
-            // Whoever asks may be trying names: neither the name nor what is behind it is told.
+            // The caller may be probing for secrets, so the message reveals neither the name nor its content.
             throw Refusal.invalidAt(
                     "/credentials",
                     "The server finds no usable user:password there: check convoy.secrets in its configuration");
         } catch (UnreachableClusterException | UnreachableException e) {
             throw refusal(address, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            // Cassandra allows names that no inventory does.
+            // Cassandra allows names that are invalid in an inventory.
             throw refusal(address, "its names are not valid in an inventory: " + e.getMessage());
         }
     }
 
-    /** The data size is known if any node has answered JMX; otherwise one node is asked again for the layer that fails. */
+    /**
+     * Warns if JMX is unreachable. A known data size shows that a node answered; otherwise one node is contacted again
+     * to find the layer that fails.
+     */
     @Override
     public List<String> warnings(Cluster discovered) {
         Optional<String> address = discovered.datacenters().stream()

@@ -20,7 +20,7 @@ import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
-/** Reads by JMX how long requests have taken on the nodes that coordinated them; a node that is silent does not count. */
+/** Reads the latency of client requests from the coordinating nodes over JMX. Nodes that do not answer are ignored. */
 @Singleton
 final class CassandraLatencyProbe implements LatencyProbe {
 
@@ -71,7 +71,10 @@ final class CassandraLatencyProbe implements LatencyProbe {
         return Duration.of(Math.round(micros), ChronoUnit.MICROS);
     }
 
-    /** Not a number before the first request. */
+    /**
+     * Reads one attribute of a ClientRequest metric. It returns 0 for NaN, which Cassandra reports before the first
+     * request.
+     */
     private static double number(MBeanServerConnection beans, String scope, String name, String attribute)
             throws IOException, JMException {
         ObjectName bean =

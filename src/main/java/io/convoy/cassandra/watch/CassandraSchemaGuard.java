@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Guards tables by the guardrails of every node: a coordinator only knows its own. */
+/** Enforces a schema freeze by setting the guardrails on every node, because each coordinator applies only its own. */
 @Singleton
 public final class CassandraSchemaGuard implements SchemaGuard {
 

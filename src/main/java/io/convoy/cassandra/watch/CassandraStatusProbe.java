@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks every node of a Cassandra cluster at the same time: those in its ring, those that are joining it, and those that only the inventory has. */
+/**
+ * Reads the status of all nodes of a Cassandra cluster in parallel: ring members, joining nodes, and nodes that only
+ * the inventory lists.
+ */
 @Singleton
 public final class CassandraStatusProbe implements StatusProbe {
 
@@ -89,7 +92,7 @@ public final class CassandraStatusProbe implements StatusProbe {
                 .toList();
     }
 
-    /** The schema version that most nodes hold. */
+    /** Returns the schema version that most nodes have, or an empty string if none is known. */
     private static String commonest(NodeAnswers<NodePulse> pulses) {
         return pulses.given().values().stream()
                 .map(NodePulse::schemaVersion)

@@ -25,17 +25,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** From a ring to the inventory's form. Pure. */
+/** Converts a discovered ring into a cluster entry of the inventory. */
 final class DiscoveredCluster {
 
-    // A ring does not know where it stands; whoever edits the file does.
+    // A ring does not report its provider or region. The operator fills them in when editing the file.
     private static final String UNKNOWN = "unknown";
     private static final int CONTACT_POINTS = 3;
     private static final int LONGEST_LABEL = 63;
 
     private DiscoveredCluster() {}
 
-    /** What is known before anybody was asked: a way in. */
+    /** Creates a placeholder cluster that holds only the access settings, so that a connection can be opened. */
     public static CassandraCluster unknown(Access access) {
         CountedNodes one = new CountedNodes(List.of(new CountedNodes.Group(UNKNOWN, 1, Optional.empty())));
         return new CassandraCluster(
@@ -60,7 +60,7 @@ final class DiscoveredCluster {
                 Optional.empty());
     }
 
-    /** Cassandra's own name made a DNS label. */
+    /** Converts Cassandra's cluster name into a DNS label. */
     static ClusterName name(String clusterName) {
         String label = clusterName.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         String cut = label.substring(0, Math.min(LONGEST_LABEL, label.length())).replaceAll("^-+|-+$", "");
@@ -72,7 +72,7 @@ final class DiscoveredCluster {
         return new ClusterProfile(name, version, standing, dataSize);
     }
 
-    /** The oldest one, where an upgrade is under way: what it cannot do, the cluster cannot. */
+    /** Returns the oldest version in the ring. During an upgrade, the cluster supports only what that version does. */
     private static String version(Ring ring) {
         return ring.peers().stream()
                 .map(Peer::version)

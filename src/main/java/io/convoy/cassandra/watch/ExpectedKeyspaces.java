@@ -20,10 +20,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How the keyspaces of a cluster may be replicated at one position of its plan. Pure.
+ * The replication settings that each keyspace may have at one position in a plan.
  *
- * <p>As the plan found it and the steps before made it; as the step under way makes it, too; on the way back also as the last
- * undo left it. Keyspaces of Cassandra's own that the plan did not find may come: its versions bring some.
+ * <p>A keyspace may have the replication that the plan found, as changed by the completed steps. The result of the step
+ * in progress is also allowed, and during a rollback so is the result of the last undo step. New system keyspaces are
+ * allowed, because some Cassandra versions add them.
  */
 final class ExpectedKeyspaces {
 
@@ -44,7 +45,10 @@ final class ExpectedKeyspaces {
         }
     }
 
-    /** An operator does to some keyspaces what the plan does, only earlier, and one datacenter after the other. */
+    /**
+     * Allows the changes that k8ssandra-operator makes. It sets the same replication as the plan on some keyspaces, but
+     * earlier and one datacenter at a time.
+     */
     private void expectItsOperator(ChangePlan plan) {
         List<String> coming = plan.steps().stream()
                 .map(PlannedStep::apply)
@@ -60,7 +64,10 @@ final class ExpectedKeyspaces {
                         stages(set.replication(), coming).forEach(stage -> also(set.keyspace(), stage.toString())));
     }
 
-    /** With any of the new datacenters still missing: the operator chooses their order. */
+    /**
+     * Returns the replication with any subset of the new datacenters missing, because k8ssandra-operator chooses their
+     * order.
+     */
     private static Set<Replication> stages(Replication whole, List<String> coming) {
         Set<Replication> stages = new LinkedHashSet<>(Set.of(whole));
         if (!coming.containsAll(whole.factors().keySet())) {

@@ -20,15 +20,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which nodes may be members of a cluster's ring at one position of its plan. Pure.
+ * The nodes that a cluster's ring may contain at one position in a plan.
  *
  * <ol>
- *   <li>Those that the plan found, each in its rack, until their datacenter begins to leave; those that have left stay away.
- *   <li>In a datacenter that is coming or going at this moment: anybody. The step under way tells of what is wrong there.
- *   <li>In one that has come: as many in each rack as were planned, whatever their addresses.
+ * <li>The nodes that the plan found must stay in their racks until their datacenter starts to leave. Decommissioned
+ * nodes must not return.
+ * <li>A datacenter that is currently joining or leaving may contain any nodes. The step in progress reports problems
+ * there.
+ * <li>A datacenter that has joined must have the planned number of nodes in each rack, at any addresses.
  * </ol>
  *
- * A node that is down is a member like any other.
+ * <p>A node that is down still counts as a member.
  */
 final class ExpectedRing {
 
@@ -53,9 +55,10 @@ final class ExpectedRing {
         unsettled = Stream.of(
                         at.begun(ProvisionNodes.class).map(ProvisionNodes::datacenter),
                         at.begun(JoinDatacenter.class).map(JoinDatacenter::datacenter),
-                        // Where operators start the nodes, the plan makes sure before that nobody is there.
+                        // If a Kubernetes operator starts the nodes, an earlier step of the plan ensures that the
+                        // datacenter is empty.
                         at.begun(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
-                        // A node whose process is gone before it has joined for good may stay listed for a while.
+                        // A node that was stopped before it had fully joined may stay listed for a while.
                         at.takenBack(RetireNodes.class).map(RetireNodes::datacenter))
                 .flatMap(datacenters -> datacenters)
                 .filter(datacenter -> !joined.containsKey(datacenter))
@@ -115,7 +118,7 @@ final class ExpectedRing {
         return leaving.contains(place.split(" ", 2)[0]);
     }
 
-    // A node that is only just joining is listed before all is known of it.
+    // A joining node is listed before its datacenter and rack are known.
     private static boolean isKnownToItsPeers(Peer peer) {
         return !peer.datacenter().equals("unknown") && !peer.rack().equals("unknown");
     }

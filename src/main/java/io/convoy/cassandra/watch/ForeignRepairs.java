@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Repairs that somebody else has begun while nodes are being rebuilt. Pure. */
+/** Reports repairs that Convoy did not start and that run during a rebuild as drift. */
 final class ForeignRepairs {
 
     private ForeignRepairs() {}
 
     /**
-     * One difference for all of them: whoever has accepted it once is not told of each further repair.
+     * Returns at most one difference for all repairs, so that an operator who has accepted it is not asked again for
+     * each further repair.
      *
-     * @param repairing keyspaces under repair, by the node that coordinates it
+     * @param keyspacesByCoordinator the keyspaces under repair, by coordinating node
      */
     static List<Difference> among(Map<String, List<String>> repairing) {
         String named = new TreeMap<>(repairing)

@@ -16,16 +16,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The nodes that the inventory knows by address: those that are there, and those that a target wants. */
+/** The nodes that have an address in a cluster's inventory entry, both current and planned, indexed by address. */
 record KnownNodes(Map<String, Place> byAddress) {
 
-    /** One such node. */
+    /**
+     * A node as the inventory describes it.
+     *
+     * @param planned whether it belongs to the migration's target
+     */
     record Place(String name, String address, String datacenter, String rack, boolean planned) {
 
         /**
-         * For a node that is no member of the ring.
+         * Returns the status of this node, which is not a member of the ring.
          *
-         * @param isMoving whether a member sees it joining, leaving or moving
+         * @param isMoving whether a ring member sees it joining, leaving or moving
          */
         ObservedNode observe(NodeAnswers<NodePulse> pulses, boolean isMoving) {
             Optional<NodePulse> pulse = Optional.ofNullable(pulses.given().get(address));
@@ -67,7 +71,7 @@ record KnownNodes(Map<String, Place> byAddress) {
                 .collect(Collectors.toMap(Place::address, place -> place, (first, second) -> first)));
     }
 
-    /** Adds the addresses that the inventory lacks. */
+    /** Returns a copy that also has placeholder nodes for those addresses that the inventory lacks. */
     KnownNodes including(Set<String> others) {
         Map<String, Place> all = new HashMap<>(byAddress);
         others.forEach(address -> all.putIfAbsent(address, new Place(address, address, "unknown", "unknown", false)));
@@ -78,7 +82,7 @@ record KnownNodes(Map<String, Place> byAddress) {
         return byAddress.keySet().stream().sorted().toList();
     }
 
-    /** The inventory's name for a node, else its address. */
+    /** Returns the inventory's name for a node, or its address if the inventory has none. */
     String name(String address) {
         return Optional.ofNullable(byAddress.get(address)).map(Place::name).orElse(address);
     }

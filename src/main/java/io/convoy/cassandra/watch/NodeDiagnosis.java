@@ -14,9 +14,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * From what is known of a member of the ring to its place in a node's life. Pure.
+ * Derives the lifecycle state and availability of a ring member from what it and its peers report.
  *
- * @param live as the failure detector of the others has it
+ * @param live whether the other nodes' failure detector considers it up
  * @param isMoving whether any node sees it joining, leaving or moving
  */
 record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
@@ -35,7 +35,10 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
                 reason);
     }
 
-    /** A node whose JMX fails while it serves clients, or while no peer can be asked about it, is not called down. */
+    /**
+     * Reports a node whose JMX fails as unreachable instead of stopped. This applies if it still serves CQL, or if no
+     * peer can be asked about it.
+     */
     ObservedNode observeWithoutJmx(NodePulse pulse, boolean servesCql) {
         String reason = (servesCql ? "answers CQL, but not JMX: " : "answers neither CQL nor JMX: ") + pulse.silence();
         return new ObservedNode(
@@ -99,7 +102,7 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
                 + String.join(", ", stream.peers());
     }
 
-    /** The stream that matters most: what the node itself began, and of these the largest. */
+    /** Returns the node's most relevant stream: preferably one that it initiated, and among those the largest. */
     private static Optional<Operation> operation(NodePulse pulse) {
         List<StreamPlan> streams = pulse.streams();
         return streams.stream()

@@ -1,5 +1,6 @@
 /**
- * Sees what nodes do, and what somebody else changes meanwhile. Nobody imports it: the container finds what is in it.
+ * Observes Cassandra clusters: node status, client latency, drift and discovery. It also sets the guardrails of a
+ * schema freeze. No other package imports this one; its beans are discovered through CDI.
  */
 @NullMarked
 package io.convoy.cassandra.watch;

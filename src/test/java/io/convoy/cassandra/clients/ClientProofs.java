@@ -5,7 +5,7 @@ import io.convoy.cassandra.preflight.MoveRig;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 
-/** The proof that no client is left, for tests of other rooms. */
+/** Gives tests in other packages access to the handler that proves that no client is left. */
 public final class ClientProofs {
 
     private ClientProofs() {}

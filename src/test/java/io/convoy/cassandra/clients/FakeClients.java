@@ -30,7 +30,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** One node in each datacenter whose clients and counters a test sets, and a run of the real plan with its clock and notes. */
+/**
+ * A fake client sampler with one node per datacenter, whose clients and counters the test sets. It also provides the
+ * clock and notes for a run of the real plan.
+ */
 final class FakeClients implements ClientSampler {
 
     static final String OLD = "dc_old";
@@ -125,7 +128,7 @@ final class FakeClients implements ClientSampler {
         direction = RunState.Direction.BACK;
     }
 
-    /** Lets the time pass, and returns the context of the next poll. */
+    /** Advances the clock and returns the context of the next poll. */
     StepContext after(long seconds) {
         now = now.plusSeconds(seconds);
         return new StepContext(
@@ -140,7 +143,7 @@ final class FakeClients implements ClientSampler {
                 notes);
     }
 
-    /** The position of the step whose id has this ending. */
+    /** Returns the position of the step whose id has the given suffix. */
     Position at(String word) {
         int index = IntStream.range(0, PLAN.steps().size())
                 .filter(i -> PLAN.steps().get(i).id().value().endsWith("-" + word))

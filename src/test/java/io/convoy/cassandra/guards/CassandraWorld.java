@@ -34,10 +34,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Carries out a generated plan on a {@link SimulatedCassandra}, with its clients, its operator and their mistakes. */
+/**
+ * Executes a generated plan on a {@link SimulatedCassandra}, and injects the actions and mistakes of clients and
+ * operators.
+ */
 final class CassandraWorld implements ModelWorld {
 
-    /** These steps move and delete no data. */
+    /** The steps that neither move nor delete data. */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "preflight",
             "ensure-superuser",
@@ -160,7 +163,7 @@ final class CassandraWorld implements ModelWorld {
                     .forEach(old -> ring.alter(
                             "reaper_db", ring.replication("reaper_db").without(old), false));
         } else if (step instanceof DeleteCluster) {
-            // The guards meet this deletion half done: its pods are down and still in the ring.
+            // The guards see this deletion half done: its pods are down but still in the ring.
             boolean begins = PlanQueries.listNewDatacenters(plan).stream()
                     .flatMap(name -> ring.listNodes(name).stream())
                     .anyMatch(node -> !node.isDeleted);
@@ -191,7 +194,10 @@ final class CassandraWorld implements ModelWorld {
         };
     }
 
-    /** One outage often has both effects: a backlog of hints, and a node that does not come back. */
+    /**
+     * Permanently kills another node in the same datacenter. A real outage often causes both a backlog of hints and the
+     * loss of a node.
+     */
     private String killNeighbour(Node node) {
         return ring.listNodes(node.peer.datacenter()).stream()
                 .filter(other -> !other.equals(node))
@@ -214,7 +220,7 @@ final class CassandraWorld implements ModelWorld {
         return name + " is created in " + node.peer.datacenter();
     }
 
-    /** Another team gives the keyspace replicas in a datacenter that the plan leaves alone, and writes there. */
+    /** Simulates another team that adds replicas in a datacenter that the plan does not touch, and writes there. */
     private String extendReplication(String keyspace, Node node) {
         String datacenter = node.peer.datacenter();
         if (PlanQueries.find(plan, VerifyDatacenter.class).anyMatch(step -> List.of(step.source(), step.datacenter())
@@ -227,7 +233,10 @@ final class CassandraWorld implements ModelWorld {
         return keyspace + " is extended to " + datacenter;
     }
 
-    /** A client writes through any datacenter that clients have been allowed to use, and the other datacenters may miss it. */
+    /**
+     * Simulates a client write through a datacenter that clients may already use. The other datacenters may miss the
+     * write.
+     */
     private String writeLate(String keyspace, Node node, String usualFate) {
         String datacenter = node.peer.datacenter();
         boolean isEmptyYet = PlanQueries.findFrom(plan, ring.furthestStep, VerifyDatacenter.class)

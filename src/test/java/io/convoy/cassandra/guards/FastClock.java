@@ -8,7 +8,10 @@ import io.convoy.plan.model.Step;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Tells handlers a time that runs ten times as fast. For tests without a concurrent writer, where a difference cannot be in flight. */
+/**
+ * Gives handlers a clock that runs ten times as fast. Use it only in tests without a concurrent writer, where no write
+ * can be in flight.
+ */
 public final class FastClock {
 
     private static final int SPEED = 10;

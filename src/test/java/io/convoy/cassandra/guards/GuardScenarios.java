@@ -46,7 +46,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The deletion guards on two real datacenters of one node each. */
+/** Scenarios that exercise the deletion guards on two real datacenters of one node each. */
 public final class GuardScenarios {
 
     private static final String OLD = "dc_old";
@@ -87,14 +87,18 @@ public final class GuardScenarios {
         };
     }
 
-    /** The counter's table has COMPACT STORAGE and no clustering column, so its hidden columns must not be selected. */
+    /**
+     * Checks that a counter update missed after the comparison stops the withdrawal. The counter's table has COMPACT
+     * STORAGE and no clustering column, so its hidden columns must not be selected.
+     */
     public void missACounterUpdateAfterTheComparison() {
         change("CREATE KEYSPACE tallies" + REPLICATED);
         change("CREATE TABLE tallies.t (id int PRIMARY KEY, \"C0\" counter) WITH COMPACT STORAGE");
         write(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
         assertThat(driver.complete(clock.drive(comparisons), comparison("tallies", false)))
                 .anyMatch(line -> line.contains("1 rows of tallies are equal"));
-        // This leaves what a dropped update leaves: no hint, no count and no restart.
+        // Writing while the new datacenter is no replica imitates a dropped update: there is no hint, no counter change
+        // and no restart.
         driver.complete(alter, new SetReplication("tallies", BOTH.without(NEW)));
         write(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
         driver.complete(alter, new SetReplication("tallies", BOTH));
@@ -138,12 +142,15 @@ public final class GuardScenarios {
                     .as("a keyspace that a later step moves")
                     .isEqualTo(index == 4);
         }
-        // An older plan may still name a datacenter that has long been gone.
+        // An older plan may still name a datacenter that no longer exists.
         driver.complete(alter, new SetReplication("sudden", BOTH.with("analytics", 1)));
         assertThat(readReplication("sudden")).isEqualTo(BOTH);
     }
 
-    /** Each row is on one of its two replicas, and the new strategy keeps the same node for all rows. */
+    /**
+     * Checks that no row is lost when an unrepaired keyspace leaves SimpleStrategy. Each row is on one of its two
+     * replicas, and the new strategy keeps the same node for all rows.
+     */
     public void leaveSimpleStrategyWithoutARepair() {
         change("CREATE KEYSPACE legacy WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
         change("CREATE TABLE legacy.t (id int PRIMARY KEY)");
@@ -162,7 +169,10 @@ public final class GuardScenarios {
         assertThat(rig.ids("legacy.t", oldNode, ConsistencyLevel.ALL)).hasSize(50);
     }
 
-    /** No node is restarted and no hint is counted as lost, but Cassandra does not list the hint. */
+    /**
+     * Checks that an undelivered hint stops the rollback. No node is restarted and no hint is counted as lost, but
+     * Cassandra does not list the hint.
+     */
     public void pauseTheDeliveryOfAHint() {
         createComparedKeyspace("carts");
         Position undo = new Position(plan("carts"), 0, Direction.BACK);
@@ -206,7 +216,10 @@ public final class GuardScenarios {
         driver.complete(clock.drive(comparisons), comparison(keyspace, false));
     }
 
-    /** The old node is down while a client writes to the new one, which keeps no hint. */
+    /**
+     * Checks that a rollback waits for a repair. The old node is down while a client writes to the new one, which
+     * stores no hint.
+     */
     public void rollBackAfterTheOldNodeMissedWrites() {
         createComparedKeyspace("shop");
         Position undo = new Position(plan("shop"), 0, Direction.BACK);

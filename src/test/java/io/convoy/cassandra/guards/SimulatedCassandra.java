@@ -30,12 +30,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A ring whose datacenters either hold a write or lack it. It keeps hints and counters as Cassandra does, and deletes whatever it is
- * told to.
+ * A simulated ring in which each datacenter either holds a write or lacks it. It tracks hints and counters as Cassandra
+ * does, and performs every deletion without a safety check.
  */
 final class SimulatedCassandra implements ClusterProofs {
 
-    /** A replica of this keyspace misses updates without a hint and without a count. */
+    /** A keyspace whose replicas can miss updates without a hint and without a change in any metric. */
     static final String COUNTERS = "counters";
 
     final Map<String, Replication> keyspaces = new TreeMap<>();
@@ -71,16 +71,16 @@ final class SimulatedCassandra implements ClusterProofs {
         }
     }
 
-    /** An acknowledged write. */
+    /** A write that the cluster has acknowledged. */
     static final class Write {
         final String keyspace;
         final Node coordinator;
         final Set<String> holders = new TreeSet<>();
         final Set<String> hintedFor = new TreeSet<>();
         boolean isHintListed;
-        /** The one replica that a change of strategy keeps has missed it. */
+        /** Whether the write is missing on the only replica that a change of replication strategy keeps. */
         boolean isUnrepaired;
-        /** The datacenter or the strategy with which its last copy went. */
+        /** The datacenter or strategy whose removal deleted the write's last copy; empty while a copy exists. */
         String lostWith = "";
 
         Write(String keyspace, Node coordinator) {
@@ -152,7 +152,7 @@ final class SimulatedCassandra implements ClusterProofs {
                 .toList();
     }
 
-    /** Copies the keyspace's writes among those of the datacenters that replicate it. */
+    /** Copies the keyspace's writes between the given datacenters, as far as they replicate the keyspace. */
     void copy(String keyspace, Collection<String> datacenters) {
         for (Write write : listWrites(keyspace)) {
             write.isUnrepaired = false;
@@ -190,7 +190,7 @@ final class SimulatedCassandra implements ClusterProofs {
         return nodes.stream().filter(node -> !node.isUp).map(node -> node.peer).toList();
     }
 
-    /** A hint is listed only from the second reading on. */
+    /** Returns the hints of the live nodes. A new hint is listed only from the second read onwards. */
     @Override
     public Map<String, NodeHints> readHints(Cluster cluster, String datacenter, List<String> addresses) {
         Map<String, NodeHints> hints = new TreeMap<>();
@@ -242,7 +242,9 @@ final class SimulatedCassandra implements ClusterProofs {
         return keyspace.equals(COUNTERS);
     }
 
-    /** The data is compared at the first poll and the result reported at the second, so that a fault can come in between. */
+    /**
+     * Compares the data in the first poll and reports the result in the second, so that a fault can occur in between.
+     */
     @Override
     public Outcome compare(VerifyDatacenter step, StepContext context) {
         Mark begun = begunProofs.remove(step);

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Leases that end with the test. */
+/** An in-memory implementation of {@link Leases} for tests. */
 public final class HeldLeases implements Leases {
 
     private final Map<ClusterName, List<Lease>> byCluster = new HashMap<>();

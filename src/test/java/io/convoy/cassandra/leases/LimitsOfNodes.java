@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How fast nodes may send, for tests of other rooms. */
+/** Reads the stream throughput limits of nodes, for tests in other packages. */
 public final class LimitsOfNodes {
 
     private LimitsOfNodes() {}
 
-    /** By address and setting. */
+    /** Returns the limits, keyed by the node's address and the setting's name, separated by a space. */
     public static Map<String, Double> of(MoveRig rig, List<String> nodes) {
         Map<String, Double> limits = new TreeMap<>();
         nodes.forEach(node -> new SendingLimits(rig.link().jmxNode(node))

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** A data file of a node in which a disk has changed one byte, until it is closed. */
+/** An SSTable data file in which one byte is corrupted. Closing it restores the byte. */
 public final class DamagedFile implements AutoCloseable {
 
     private final Path file;
@@ -20,7 +20,7 @@ public final class DamagedFile implements AutoCloseable {
         change();
     }
 
-    /** The first one of a keyspace on this node. */
+    /** Corrupts the keyspace's first data file on the given node. */
     public static DamagedFile of(MoveRig rig, String address, String keyspace) {
         Path data = Path.of(rig.link().jmx(address).dataDirectories().get(0)).resolve(keyspace);
         try (Stream<Path> files = Files.walk(data)) {
@@ -37,7 +37,7 @@ public final class DamagedFile implements AutoCloseable {
         return file.getFileName().toString();
     }
 
-    /** There and back. */
+    /** Flips bits of one byte. A second call restores the original value. */
     private void change() {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             bytes.seek(at);

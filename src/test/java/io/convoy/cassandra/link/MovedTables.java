@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import javax.management.ObjectName;
 
-/** The tables that a datacenter's bad days are about, one in each keyspace, and what is written into them. */
+/** Creates and fills the tables for tests of failures during a rebuild. Each keyspace has one table. */
 public record MovedTables(MoveRig rig, LabCluster source) {
 
     public static final List<String> KEYSPACES = List.of("stale", "bulk", "dropped", "truncated");
@@ -43,7 +43,7 @@ public record MovedTables(MoveRig rig, LabCluster source) {
         writeFiles("truncated");
     }
 
-    /** A keyspace with one table, and so many replicas of each row. */
+    /** Creates a keyspace with the given replication factor and its table. */
     public void make(String keyspace, int replicas) {
         rig.link()
                 .anyCql()
@@ -52,7 +52,10 @@ public record MovedTables(MoveRig rig, LabCluster source) {
         make(keyspace);
     }
 
-    /** Until every node knows it: one that does not would refuse the writes to it. */
+    /**
+     * Creates the keyspace's table and waits for schema agreement, because a node that does not know the table would
+     * reject writes to it.
+     */
     public void make(String keyspace) {
         rig.link()
                 .anyCql()
@@ -83,7 +86,10 @@ public record MovedTables(MoveRig rig, LabCluster source) {
                 .forEach(address -> TestJmx.set(address, "StorageProxy", "HintedHandoffEnabled", enabled));
     }
 
-    /** Several files on each node: one that is in flight already outlives its table. */
+    /**
+     * Writes several SSTables on each node. One is not enough, because a file that is already being streamed outlives
+     * its table.
+     */
     public void writeFiles(String keyspace) {
         int each = ROWS_IN_FILES / FILES;
         for (int file = 0; file < FILES; file++) {

@@ -16,16 +16,16 @@ import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
-/** What {@code nodetool rebuild} does: one source for each range, and nobody who keeps the schema still. */
+/** Does what {@code nodetool rebuild} does: it streams each range from one source and does not freeze the schema. */
 public record PlainRebuild(MoveRig rig, String keyspace) {
 
-    /** On one node, to the end, from the replicas in its own rack. */
+    /** Rebuilds one node from the replicas in its own rack, and waits for the end. */
     public void run(String address) {
         new CassandraControl(address)
                 .withStaticReplicaOrder(() -> rig.link().jmxNode(address).ask(this::call));
     }
 
-    /** On one node; returns while it streams. */
+    /** Starts a rebuild on one node, and returns while the node is streaming. */
     public Future<Optional<String>> begin(String address) {
         return new CassandraControl(address).withStaticReplicaOrder(() -> awaitStreaming(address));
     }

@@ -4,7 +4,7 @@ import io.convoy.cassandra.preflight.MoveRig;
 import java.util.List;
 import java.util.Optional;
 
-/** The streams of rebuilds that one node itself tells of. */
+/** Reads the rebuild streams that one node reports. */
 public record RebuildStreams(MoveRig rig, String address) {
 
     public List<StreamPlan> all() {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Sends requests of known kinds through one node, and checks what its counters make of them. */
+/** Sends requests of known kinds through one node, and checks how its metrics classify them. */
 public final class RequestCountScenario {
 
     private static final KnownTools REAPER = new KnownTools(List.of(), List.of("reaper_db"));
@@ -29,7 +29,11 @@ public final class RequestCountScenario {
         this.address = address;
     }
 
-    /** Every node must be a replica of every row, so pass their number. */
+    /**
+     * Runs the scenario.
+     *
+     * @param replicas the number of nodes, because every node must be a replica of every row
+     */
     public void run(int replicas) {
         for (String keyspace : List.of("reaper_db", "locks")) {
             rig.link()

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 
-/** A node whose tables a test makes up, and whose JMX never answers. */
+/** A fake Cassandra node whose tables a test supplies. Its JMX is always unreachable. */
 public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, ExecutorService threads) {
 
     private static final Endpoint ENDPOINT = new Endpoint("10.0.0.7", 9042);

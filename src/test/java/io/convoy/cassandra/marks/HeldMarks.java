@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Marks that end with the test. */
+/** Stores comparison baselines in memory, for tests. */
 public final class HeldMarks implements Marks {
 
     private final Map<List<String>, Mark> marks = new ConcurrentHashMap<>();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A ring and its keyspaces in memory; steps are done to it, and whatever else a test does. */
+/** An in-memory ring and its keyspaces. A test applies plan steps to it or changes it directly. */
 public final class ModelCluster {
 
     public final Map<String, Replication> keyspaces = new TreeMap<>();

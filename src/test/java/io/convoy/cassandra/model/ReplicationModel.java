@@ -10,7 +10,7 @@ import io.convoy.plan.model.Step;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A cluster in memory that knows its keyspaces and nodes, and refuses what Cassandra refuses. */
+/** An in-memory model of a cluster's keyspaces and node counts. It rejects the changes that Cassandra rejects. */
 public final class ReplicationModel {
 
     public final Map<String, Replication> keyspaces = new TreeMap<>();

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The healthy ring of {@link TestClusters}, with whatever a test spoils of it. */
+/**
+ * Builds a topology that starts as the healthy ring of {@link TestClusters}. A test then adds the faults that it needs.
+ */
 public final class RingMaker {
 
     private String clusterName = "orders";
@@ -59,7 +61,7 @@ public final class RingMaker {
         return this;
     }
 
-    /** Alters the member with this address. */
+    /** Changes the member with the given address. */
     public RingMaker member(String address, UnaryOperator<MemberMaker> change) {
         members = members.stream()
                 .map(member -> member.address().equals(address)
@@ -97,7 +99,7 @@ public final class RingMaker {
         return this;
     }
 
-    /** So many requests a minute, by node and then by the names of their metrics. */
+    /** Sets the requests per minute, keyed by node and then by metric name. */
     public RingMaker requests(Map<String, Map<String, Long>> byNode) {
         Map<String, RequestCounts> counts = new LinkedHashMap<>();
         byNode.forEach((node, byName) -> counts.put(node, new RequestCounts(byName)));
@@ -105,19 +107,19 @@ public final class RingMaker {
         return this;
     }
 
-    /** So many bytes a second from each node to other datacenters. */
+    /** Sets the bytes per second that each node may stream to other datacenters. */
     public RingMaker sendingAtMost(String bytes) {
         streamLimit = Optional.of(ByteSize.parse(bytes));
         return this;
     }
 
-    /** Without looking into them, as Cassandra does unless it is told otherwise. */
+    /** Makes the nodes stream entire SSTables without reading their content, which is Cassandra's default. */
     public RingMaker copyingWholeFiles() {
         wholeFiles = true;
         return this;
     }
 
-    /** As after the first look of all. */
+    /** Makes the clients' consistency levels unknown, as they are when the request metrics have been read only once. */
     public RingMaker countedOnce() {
         habits = ClientHabits.UNKNOWN;
         return this;
@@ -145,7 +147,7 @@ public final class RingMaker {
                 configuration);
     }
 
-    /** One member with other values. */
+    /** Builds a copy of one ring member with some values changed. */
     public static final class MemberMaker {
 
         private final Member member;

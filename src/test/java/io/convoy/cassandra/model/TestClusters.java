@@ -29,13 +29,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A cluster of three nodes in dc_old, in as many racks, which shall move to dc_new; and what was seen of it. */
+/**
+ * Provides a sample cluster and its observed topology: three nodes in three racks of dc_old, which are to migrate to
+ * dc_new.
+ */
 public final class TestClusters {
 
     public static final PlanningPolicy POLICY =
             new PlanningPolicy("convoy_admin", new SecretReference("env:CONVOY_CASSANDRA_PASSWORD"), WorkRates.USUAL);
 
-    /** Nobody uses a level that counts replicas of several datacenters. */
+    /** The usage when no client uses a consistency level that counts replicas in several datacenters. */
     public static final ClientHabits NO_HABITS = new ClientHabits(Duration.ofMinutes(1), Map.of(), Map.of());
 
     private static final Access ACCESS =
@@ -56,7 +59,7 @@ public final class TestClusters {
         return orders(List.of(datacenter("dc_old", 1, 3)), targets, labels, access);
     }
 
-    /** With two more nodes in dc_old2. */
+    /** Returns the sample cluster with two more nodes in dc_old2. */
     public static CassandraCluster inTwoDatacenters(List<TargetDatacenter> targets) {
         return orders(
                 List.of(datacenter("dc_old", 1, 3), datacenter("dc_old2", 3, 2)),

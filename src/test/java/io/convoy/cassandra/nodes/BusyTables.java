@@ -13,7 +13,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Tables with columns of every kind, and a client that writes some hundred times a second into their first partitions. */
+/**
+ * Provides tables with every kind of column, and a client that writes to their first partitions a few hundred times per
+ * second.
+ */
 final class BusyTables implements AutoCloseable {
 
     static final String KEYSPACE = "busy";

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Prints how many rows a second of processor time is enough for: to read them, and to compare them in two datacenters. */
+/** Prints how many rows per second of CPU time can be read, and how many can be compared between two datacenters. */
 class ComparisonBenchmark {
 
     private static final DatacenterLayout OLD = DatacenterLayout.first("pace", "dc_old", "127.11.8", 1);

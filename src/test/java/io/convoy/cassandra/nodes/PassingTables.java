@@ -6,7 +6,9 @@ import io.convoy.lab.nodes.TestLab;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A customer's job that makes a table in a keyspace, drops it, and begins again at once, until it is closed. */
+/**
+ * Imitates a client job that repeatedly creates and drops a table in a keyspace, without a pause, until it is closed.
+ */
 final class PassingTables implements AutoCloseable {
 
     private final String keyspace;
@@ -24,7 +26,7 @@ final class PassingTables implements AutoCloseable {
         return tables;
     }
 
-    /** How many tables have been made and dropped, each of which counts. */
+    /** Returns the number of schema changes so far. Each creation and each drop counts as one. */
     int changes() {
         return changes.get();
     }

@@ -24,13 +24,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Prints how many rows of a quorum each rule of choosing sources loses on real nodes, where the nearest replica is stale. */
+/**
+ * Prints how many rows written at quorum each source selection rule loses on real nodes when the nearest replica is
+ * stale.
+ */
 class StaleReplicasBenchmark {
 
     private static final String OLD = "dc_old";
     private static final String NEW = "dc_moved";
 
-    /** Each is called after its rule, and its replicas in the new datacenter. */
+    /** Each keyspace is named after its source selection rule and its replication factor in the new datacenter. */
     private static final List<String> KEYSPACES =
             List.of("plain_3", "position_3", "convoy_3", "plain_1", "position_1", "convoy_1");
 
@@ -71,7 +74,10 @@ class StaleReplicasBenchmark {
         }
     }
 
-    /** The first new replica of a range reads from its first old one, and so on. */
+    /**
+     * Rebuilds so that the first new replica of a range reads from the first old replica, the second from the second,
+     * and so on.
+     */
     private void byPosition(String keyspace) throws Exception {
         for (OwnedRange owned : node(source.addresses().get(0)).ranges(keyspace)) {
             List<String> from = owned.replicas().stream()
@@ -81,7 +87,7 @@ class StaleReplicasBenchmark {
                     .filter(target.addresses()::contains)
                     .toList();
             for (int place = 0; place < to.size(); place++) {
-                // Else Cassandra 5.0 aborts the next call.
+                // Cassandra 5.0 aborts the next call unless the rebuild history is cleared.
                 new NodeViews(rig.link().cql(to.get(place))).forgetRebuild(keyspace);
                 assertThat(node(to.get(place))
                                 .beginRebuild(OLD, keyspace, List.of(owned.range()), from.get(place % from.size()))

@@ -8,7 +8,7 @@ import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import java.time.Duration;
 import java.util.List;
 
-/** Two steps that log in everywhere, for tests of other rooms. */
+/** Runs two steps that log in to every node, for tests in other packages. */
 public final class SuperuserAndClients {
 
     private SuperuserAndClients() {}
@@ -18,7 +18,7 @@ public final class SuperuserAndClients {
                 new EnsureSuperuserHandler(rig.links()), new EnsureSuperuser(MoveRig.OWN_ROLE, MoveRig.OWN_PASSWORD));
     }
 
-    /** The evidence that nobody uses a datacenter. */
+    /** Runs the step that proves that no client uses the datacenter, and returns its evidence. */
     public static List<String> proveNoClients(MoveRig rig, String datacenter, KnownTools tools) {
         return rig.complete(ClientProofs.handler(rig, tools), new ProveNoClients(datacenter, Duration.ofSeconds(1)));
     }

@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Carries out single steps on a lab's cluster, as the runner would, without a server. */
+/** Runs single steps on a Cassandra cluster in the lab, as the engine would, but without a Convoy server. */
 public final class MoveRig implements AutoCloseable {
 
     public static final String OWN_ROLE = "convoy_admin";
@@ -89,28 +89,31 @@ public final class MoveRig implements AutoCloseable {
         return links.to(cluster);
     }
 
-    /** Until it is done; fails at any other end. */
+    /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
     public <S extends Step> List<String> complete(StepHandler<S, ?> handler, S step) {
         return driver.complete(handler, step);
     }
 
-    /** Begins the step anew and calls the handler until its outcome is as wished. */
+    /** Starts the step with empty memory, and polls it until its outcome meets the condition. */
     public <S extends Step> Outcome until(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         return driver.until(handler, step, wish);
     }
 
-    /** As {@link #until}, with what was remembered so far. */
+    /** Polls the step until its outcome meets the condition, keeping the step memory of earlier polls. */
     public <S extends Step> Outcome goOn(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         return driver.goOn(handler, step, wish);
     }
 
-    /** The values of a table's column {@code id} in one node's own copy, for the ranges of which it is a replica. */
+    /**
+     * Returns the values of the table's {@code id} column from one node's own copy, for the ranges that the node
+     * replicates.
+     */
     public Set<Integer> ownIds(String table, String address) {
         return new CassandraControl(address)
                 .withStaticReplicaOrder(() -> ids(table, address, ConsistencyLevel.LOCAL_ONE));
     }
 
-    /** The values of a table's column {@code id}, read through one node. */
+    /** Returns the values of the table's {@code id} column, with the given node as coordinator. */
     public Set<Integer> ids(String table, String address, ConsistencyLevel level) {
         Set<Integer> ids = new HashSet<>();
         SimpleStatement statement = SimpleStatement.newInstance("SELECT id FROM " + table)

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** As much of Reaper's API as a move needs, for whoever has logged in. */
+/** A fake Reaper server with the part of the API that a migration needs. It serves only callers that have logged in. */
 final class ScriptedReaper implements AutoCloseable {
 
     private static final String TOKEN = "head.body.signature";

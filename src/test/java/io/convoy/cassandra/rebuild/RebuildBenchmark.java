@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rebuild of a datacenter at real size, with real planning and made-up streams. Prints what {@code docs/benchmarks.md} has; asserts
- * no time.
+ * Measures the rebuild of a full-size datacenter, with real planning and simulated streams. It prints the figures for
+ * {@code docs/benchmarks.md} and asserts no timings.
  */
 class RebuildBenchmark {
 
@@ -45,7 +45,7 @@ class RebuildBenchmark {
 
         System.out.printf(
                 Locale.ROOT,
-                "%d + %d nodes x %d tokens, 50 keyspaces: a look takes %.1f ms of processor time, one that begins a call %.1f ms;"
+                "%d + %d nodes x %d tokens, 50 keyspaces: a poll takes %.1f ms of processor time, one that begins a call %.1f ms;"
                         + " %d KiB are written%n",
                 nodes,
                 nodes,

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A rebuild without nodes: Convoy looks, plans and remembers as it does, and the streams are made up. */
+/**
+ * Simulates a rebuild without nodes. Polling, planning and step memory use Convoy's real code; only the streams are
+ * simulated.
+ */
 final class SimulatedRebuild {
 
     private static final Instant BEGIN = Instant.parse("2026-01-05T00:00:00.123Z");
@@ -35,7 +38,7 @@ final class SimulatedRebuild {
     private final int nodesAtOnce;
     private Optional<String> memory = Optional.empty();
 
-    /** What one look has cost. */
+    /** The CPU time of one poll, and the size of the memory and progress that it writes. */
     record Look(double cpuMillis, int written) {}
 
     SimulatedRebuild(SimulatedRing ring, List<KeyspaceCopy> copies, double bytesPerSecond, int nodesAtOnce) {
@@ -47,7 +50,7 @@ final class SimulatedRebuild {
         this.nodesAtOnce = nodesAtOnce;
     }
 
-    /** To its end; how many seconds it has taken. Nothing is written down meanwhile. */
+    /** Runs the rebuild to its end without storing step memory, and returns the simulated duration in seconds. */
     double run() {
         StreamedRanges ledger = new StreamedRanges(copies);
         Map<String, RebuildCall> open = new TreeMap<>();
@@ -74,9 +77,9 @@ final class SimulatedRebuild {
     }
 
     /**
-     * One look of the handler's.
+     * Simulates one poll of the rebuild handler.
      *
-     * @param done nodes whose calls have ended by now
+     * @param finishedNodes the nodes whose calls have ended since the last poll
      */
     Look look(Set<String> done) {
         long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();

@@ -18,7 +18,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-/** Topologies as YAML, so that a test can plan for a ring without one. */
+/** Reads and writes topologies as YAML, so that a test can make a plan without a running ring. */
 public final class WrittenTopology {
 
     private static final ObjectMapper YAML = YAMLMapper.builder()

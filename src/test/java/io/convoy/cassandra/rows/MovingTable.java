@@ -17,9 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A table in two datacenters, as Cassandra keeps it: each write reaches each side at a moment of its own, and the one with the
- * highest time wins. Partitions {@code p}, rows {@code c}, a static column {@code s}, columns {@code a} and {@code b}, and a
- * set {@code m}, of which only sameness can be told.
+ * Simulates a table that is replicated to two datacenters. Each write reaches each datacenter at a different time, and
+ * the highest timestamp wins.
+ *
+ * <p>The table has the partition key {@code p}, the clustering column {@code c}, the static column {@code s}, the
+ * columns {@code a} and {@code b}, and the set {@code m}, which can only be compared for equality.
  */
 final class MovingTable {
 
@@ -34,7 +36,7 @@ final class MovingTable {
                     new ColumnKind("m", "regular", "set<int>", false)),
             new CassandraVersion(5, 0));
 
-    /** Where the static column's value is kept: in front of all rows. */
+    /** The row number under which the static column is stored. It sorts before all rows. */
     static final int SHARED = -1;
 
     private static final Instant BEGIN = Instant.parse("2026-11-20T12:00:00Z");
@@ -46,7 +48,7 @@ final class MovingTable {
     private final Side right = new Side();
     private long millis;
 
-    /** A row's place. */
+    /** The partition and the clustering value that identify a row. */
     record Place(int partition, int row) implements Comparable<Place> {
         @Override
         public int compareTo(Place other) {
@@ -56,7 +58,7 @@ final class MovingTable {
         }
     }
 
-    /** One cell as it was written: a value, or the word that there is none. */
+    /** One written version of a cell: a value, or a tombstone if the value is empty. */
     private record Version(long time, Optional<Integer> value, int expiresAtSecond) {
 
         Version or(Version other) {
@@ -84,7 +86,7 @@ final class MovingTable {
         millis += more;
     }
 
-    /** Written now, by a client whose clock may be off. */
+    /** Writes a value to both datacenters, with the timestamp of a client whose clock may be skewed. */
     void write(Place place, String column, int value) {
         send(place, column, Optional.of(value), NEVER_EXPIRES, left, right);
     }
@@ -119,7 +121,7 @@ final class MovingTable {
         return new Sides(left, right);
     }
 
-    /** What a quorum of one datacenter reads. */
+    /** The rows that a quorum read in one datacenter returns. */
     private static final class Side implements RowSource {
 
         private final PriorityQueue<Write> coming = new PriorityQueue<>(Comparator.comparingLong(Write::arrives));

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stretches with one row that is not the same on both sides, for tests elsewhere. */
+/**
+ * Provides the progress of token subranges in which rows differ between the datacenters, for tests in other packages.
+ */
 public final class TestProgress {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
@@ -23,7 +25,9 @@ public final class TestProgress {
         return with(new Suspect(17, "amount:left has 1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1));
     }
 
-    /** Of so many rows that never rest, and with others behind them that nobody has read. */
+    /**
+     * Returns a subrange with the given number of constantly changing rows, followed by rows that have not been read.
+     */
     public static StretchProgress restless(int rows) {
         Suspect hot = new Suspect(17, "clicks:1", 5, NOON, NOON.plus(Duration.ofMinutes(2)), 1);
         Map<RowKey, Suspect> suspects = new HashMap<>();
@@ -33,7 +37,7 @@ public final class TestProgress {
         return new StretchProgress(17, Optional.of(KEY), 10, false, 0, "", suspects);
     }
 
-    /** Cut short behind a row of a partition with several key columns. */
+    /** Returns a subrange whose comparison stopped after a row with a composite partition key. */
     public static StretchProgress cutShort() {
         RowKey last = new RowKey(new PartitionKey(List.of("01ff", "")), List.of("", "2a"));
         return new StretchProgress(

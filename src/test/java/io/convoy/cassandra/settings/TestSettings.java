@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Rows of {@code system_views.settings}, spelled as Cassandra 5.0.9 prints them. */
+/** Provides rows of {@code system_views.settings}, spelled as Cassandra 5.0.9 prints them. */
 public final class TestSettings {
 
     private static final String SECURED = """
@@ -56,7 +56,7 @@ public final class TestSettings {
 
     private TestSettings() {}
 
-    /** A node with password authentication, and these {@code name=value} rows on top. */
+    /** Returns the settings of a node with password authentication, overridden by the given {@code name=value} rows. */
     public static EffectiveSettings secured(String... rows) {
         Map<String, Optional<String>> table = new TreeMap<>();
         Stream.concat(SECURED.lines(), Stream.of(rows))
@@ -65,7 +65,7 @@ public final class TestSettings {
         return EffectiveSettings.of(table);
     }
 
-    /** A node whose file names neither authenticator nor authorizer. */
+    /** Returns the settings of a node that configures neither an authenticator nor an authorizer. */
     public static EffectiveSettings open() {
         return secured("authenticator=null", "authenticator.class_name=null", "authorizer=null");
     }

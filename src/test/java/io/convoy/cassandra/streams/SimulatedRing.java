@@ -12,10 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Two datacenters with random tokens, and where NetworkTopologyStrategy puts a keyspace's replicas in them. */
+/** Simulates two datacenters with random tokens, and places replicas in them as NetworkTopologyStrategy does. */
 public final class SimulatedRing {
 
-    /** By replication factors: to choose anew for each of hundreds of rings would take minutes. */
+    /**
+     * The cached source selections, keyed by replication factors. Selecting again for each of hundreds of rings would
+     * take minutes.
+     */
     private static final Map<List<Integer>, KnownChoices> CHOICES = new ConcurrentHashMap<>();
 
     private final TreeMap<Long, String> owners = new TreeMap<>();
@@ -23,7 +26,7 @@ public final class SimulatedRing {
     private final Set<String> sources = new HashSet<>();
     private final Set<String> targets = new HashSet<>();
 
-    /** How one of them is laid out; its racks have the names of the other's. */
+    /** The size of one datacenter. Both datacenters use the same rack names. */
     public record Layout(int nodes, int tokens, int racks) {}
 
     public SimulatedRing(Layout source, Layout target, Random random) {
@@ -85,7 +88,7 @@ public final class SimulatedRing {
         return (int) members.stream().map(racks::get).distinct().count();
     }
 
-    /** One datacenter's replicas of one range: as many racks as there are first. */
+    /** Picks one datacenter's replicas for one token range, spread over as many racks as possible. */
     private final class Placement {
         private final Set<String> members;
         private final Set<String> taken = new HashSet<>();

@@ -7,7 +7,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Nodes that stream: each source sends at its limit, shared evenly by all that read from it. Time is in seconds. */
+/** Simulates streaming nodes. Each source sends at its limit, which its readers share evenly. Time is in seconds. */
 public final class SimulatedStreams {
 
     private final double bytesPerSecond;
@@ -17,7 +17,10 @@ public final class SimulatedStreams {
 
     private record Session(String target, double endsAt) {}
 
-    /** All its readers get the same: a session ends when each has got so much since the beginning. */
+    /**
+     * A sending node. All its sessions receive at the same rate, so one running total of bytes per session determines
+     * when each of them ends.
+     */
     private final class Source {
         private final PriorityQueue<Session> sessions =
                 new PriorityQueue<>(Comparator.comparingDouble(Session::endsAt));
@@ -54,7 +57,11 @@ public final class SimulatedStreams {
         reading.merge(target, 1, Integer::sum);
     }
 
-    /** Lets time pass until a node has everything that it streams, and a moment more: Convoy has to notice. Which ones have by then. */
+    /**
+     * Advances time until a node has received all its streams, plus the delay until Convoy notices.
+     *
+     * @return the nodes that have finished by then
+     */
     public Set<String> untilSomebodyIsDone(double moment) {
         Set<String> done = new TreeSet<>();
         double until = Double.POSITIVE_INFINITY;

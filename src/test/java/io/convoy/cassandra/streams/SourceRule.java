@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Ways to choose from which source replicas the target replicas of one range read. A relation of both is a set of bits: target by
- * target, one for each source.
+ * The rules for choosing the source replicas from which the target replicas of one range read. A choice is a bit set
+ * with one bit for each pair, ordered by target and then by source.
  */
 enum SourceRule {
     CONVOY {
@@ -17,7 +17,10 @@ enum SourceRule {
             return usual.choose(cover, usual.sides().sources(), new BitSet()).orElseGet(BitSet::new);
         }
     },
-    /** What {@code nodetool rebuild} does: the nearest replica, which is one in a rack of the same name, else the first. */
+    /**
+     * Reads from the nearest replica, as {@code nodetool rebuild} does: one in a rack of the same name, or else the
+     * first.
+     */
     PLAIN {
         @Override
         BitSet reads(QuorumCover cover, UsualReads usual) {
@@ -29,7 +32,7 @@ enum SourceRule {
                     .orElse(0));
         }
     },
-    /** The replica at the same place in the order of the ring. */
+    /** Reads from the source replica at the same position in ring order. */
     POSITION {
         @Override
         BitSet reads(QuorumCover cover, UsualReads usual) {
@@ -48,7 +51,10 @@ enum SourceRule {
         return reads;
     }
 
-    /** The share of pairs of a write by a quorum of the source and a read by a quorum of the target in which the read finds it. */
+    /**
+     * Returns the share of all pairs of a source write quorum and a target read quorum in which the read finds the
+     * write.
+     */
     static double found(QuorumCover cover, BitSet reads) {
         return FOUND.computeIfAbsent(
                 List.of(cover.sources().size(), cover.targets().size(), reads), ignored -> count(cover, reads));

@@ -19,14 +19,20 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Convoy's choice of sources beside plain rebuild's and beside the rule of positions, on random rings. Prints what
- * {@code docs/benchmarks.md} has; asserts no time.
+ * Compares Convoy's source selection with plain rebuild and with selection by position, on random rings. It prints the
+ * figures for {@code docs/benchmarks.md} and asserts no timings.
  */
 class SourceRulesBenchmark {
 
     private static final int RINGS = Integer.getInteger("convoy.rings", 500);
 
-    /** Of one rule on one ring: the share of ranges that are safe, of reads that find, and of bytes between racks. */
+    /**
+     * The result of one rule on one ring.
+     *
+     * @param safeShare the share of ranges in which every quorum read finds every quorum write
+     * @param foundShare the share of quorum reads that find the write
+     * @param crossRackShare the share of bytes that are streamed between racks
+     */
     private record Result(double safe, double found, double between) {}
 
     @Test

@@ -4,17 +4,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How many seconds streams take at least: the source that has most to send sends all the time. */
+/**
+ * Computes lower bounds for the duration of a rebuild, by assuming that the source with the most data sends without a
+ * pause.
+ */
 public final class StreamBounds {
 
     private StreamBounds() {}
 
-    /** With Convoy's sources. */
+    /** Returns the lower bound for Convoy's source selection. */
     public static double least(List<KeyspaceCopy> keyspaces, double bytesPerSecond) {
         return seconds(keyspaces, SourceRule.CONVOY, bytesPerSecond);
     }
 
-    /** With those of plain rebuild, begun on all nodes at once: then it takes no longer either. */
+    /** Returns the lower bound for plain rebuild. It is also the actual duration if all nodes start at once. */
     public static double plain(List<KeyspaceCopy> keyspaces, double bytesPerSecond) {
         return seconds(keyspaces, SourceRule.PLAIN, bytesPerSecond);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Keyspaces that three nodes in as many racks shall have from three others. */
+/** Provides keyspaces that three target nodes in three racks are to stream from three source nodes. */
 public final class TestCopies {
 
     public static final List<String> SOURCES = List.of("s1", "s2", "s3");
@@ -24,7 +24,7 @@ public final class TestCopies {
         return new Sides(Set.copyOf(SOURCES), Set.copyOf(TARGETS), racks);
     }
 
-    /** Each of its ranges has a hundred bytes, and each node a replica of it. */
+    /** Returns a keyspace in which each range has 100 bytes and is replicated on every node. */
     public static KeyspaceCopy copy(String keyspace, int ranges, int firstToken) {
         List<OwnedRange> owned = IntStream.range(0, ranges)
                 .mapToObj(i -> new OwnedRange(
@@ -34,7 +34,7 @@ public final class TestCopies {
         return new KeyspaceCopy(keyspace, new UsualReads(new ReplicaRing(3, 3, owned), sides()), 100L * ranges);
     }
 
-    /** As older Convoys wrote down which ranges they meant. */
+    /** Returns the fingerprint with which older Convoy versions identified the keyspace's ranges in step memory. */
     public static String fingerprint(KeyspaceCopy copy) {
         return copy.usual().ring().fingerprint();
     }

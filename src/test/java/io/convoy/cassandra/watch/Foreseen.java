@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a test is going to do to a cluster, as a plan that was made of what was seen of it before. */
+/** A plan of the changes that a test is about to make, with facts from the cluster's current topology. */
 public record Foreseen(MoveRig rig, ChangePlan plan) {
 
     public static Foreseen of(MoveRig rig, List<Step> steps) {
@@ -46,7 +46,7 @@ public record Foreseen(MoveRig rig, ChangePlan plan) {
                         planned));
     }
 
-    /** What would be told of the cluster once all of it is done. */
+    /** Returns the drift that would be reported once all steps of the plan are done. */
     public List<Difference> changes() {
         Position end = new Position(plan, plan.steps().size() - 1, Direction.FORWARD);
         return new CassandraChangeProbe(rig.links()).differences(rig.cluster(), end);
