@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A program as a Gantt chart. Legible without colours: what has moved is filled, what moves is striped, what is expected is an
- * outline with a whisker to the time by which it has ended nine times out of ten; the critical chain is underlined.
+ * Renders a program as an SVG Gantt chart that is legible without colour. Migrated clusters are filled, migrating ones
+ * are striped, and expected ones are outlined with a whisker up to their P90 end. The critical chain is underlined.
  */
 public final class GanttChart {
 
@@ -46,7 +46,7 @@ public final class GanttChart {
         this.axis = new TimeAxis(view.span(), view.zone(), LABELS, WIDTH - LABELS - 14.0);
     }
 
-    /** The element {@code svg}, for a page whose style knows its classes. */
+    /** Returns the {@code svg} element. The page's style sheet must define its CSS classes. */
     public static String of(Timeline timeline, GanttView view) {
         return new GanttChart(timeline, view, Map.of())
                 .render("The program on an axis of time; the table below says the same");
@@ -113,7 +113,8 @@ public final class GanttChart {
         List<TimeAxis.Mark> marks = axis.marks();
         double nextTick = Double.MAX_VALUE;
         double nextAbove = Double.MAX_VALUE;
-        // From the right: the first mark lies before the chart and is drawn at its edge, so it is the one to give way.
+        // Draw from the right. The first tick lies before the chart and is clamped to its edge, so its label is the one
+        // to drop.
         for (int place = marks.size() - 1; place >= 0; place--) {
             TimeAxis.Mark mark = marks.get(place);
             double x = axis.x(mark.at());
@@ -123,7 +124,9 @@ public final class GanttChart {
         }
     }
 
-    /** Written if it ends before the next one begins; returns where the leftmost label begins now. */
+    /**
+     * Draws a label unless it would overlap the next one, and returns the x coordinate of the leftmost label so far.
+     */
     private double label(String style, String words, double x, double line, double next) {
         if (words.isEmpty() || x + words.length() * 7.0 > next) {
             return next;
@@ -218,7 +221,7 @@ public final class GanttChart {
         mark(bar.progress()).ifPresent(sign -> svg.words("g-sign", x + width + 4, y + 12.0, sign));
     }
 
-    /** The point of no return. */
+    /** Draws the diamond that marks the point of no return. */
     private void diamond(double x) {
         svg.open("path").with("class", "g-no-return");
         svg.with("transform", "translate(" + Math.round(x) + " " + (y + ROW / 2) + ")")
@@ -271,7 +274,7 @@ public final class GanttChart {
         return TimeWords.moment(instant, view.zone());
     }
 
-    /** For people. */
+    /** Returns the display text for a cluster's progress. */
     public static String word(Progress progress) {
         return switch (progress) {
             case MOVED -> "moved";
@@ -292,7 +295,7 @@ public final class GanttChart {
         return words.length() <= LONGEST_LABEL ? words : words.substring(0, LONGEST_LABEL - 1) + "…";
     }
 
-    /** Of one that stands, for the page's list. */
+    /** Describes an active hold for the list on the program page. */
     public static String words(Hold hold, java.time.ZoneId zone) {
         return hold.scope() + " is held by " + hold.setBy() + ": " + hold.reason()
                 + hold.until()

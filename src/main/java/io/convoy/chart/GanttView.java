@@ -6,10 +6,11 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Which part of a program is drawn.
+ * The options for drawing a Gantt chart.
  *
- * @param zone of the reader
- * @param open waves of which every cluster has a row of its own, by their names
- * @param address of a cluster's page, by its name
+ * @param span the visible time range
+ * @param zone the user's time zone
+ * @param open tests by name whether a wave is expanded to one row per cluster
+ * @param address maps a cluster's name to the URL of its page
  */
 public record GanttView(Span span, ZoneId zone, Predicate<String> open, UnaryOperator<String> address) {}

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How long clients waited, on an axis of time and a logarithmic one of milliseconds: half of them as a solid line, 99 of 100 as a dashed
- * one. Minutes with failures are marked at the bottom.
+ * Renders client latency over time as an SVG chart with a logarithmic axis. The median is a solid line and the 99th
+ * percentile a dashed one. Minutes with failures are marked at the bottom.
  */
 public final class LatencyChart {
 
@@ -18,7 +18,7 @@ public final class LatencyChart {
     private static final int TOP = 12;
     private static final int BOTTOM = HEIGHT - 34;
 
-    /** From a tenth of a millisecond to a hundred seconds. */
+    /** The axis ranges from a tenth of a millisecond to a hundred seconds. */
     private static final double LEAST = 0.1;
 
     private static final int DECADES = 6;
@@ -29,10 +29,11 @@ public final class LatencyChart {
     private final Svg svg = new Svg();
 
     /**
-     * A moment.
+     * One latency sample.
      *
-     * @param median in milliseconds
-     * @param p99 in milliseconds
+     * @param median the median in milliseconds
+     * @param p99 the 99th percentile in milliseconds
+     * @param failures whether any request failed
      */
     public record Point(Instant at, double median, double p99, boolean failures) {}
 
@@ -42,7 +43,7 @@ public final class LatencyChart {
         this.axis = new TimeAxis(new Span(points.get(0).at(), last.plusSeconds(60)), zone, LEFT, WIDTH - LEFT - 10.0);
     }
 
-    /** The element {@code svg}, for a page whose style knows its classes; at least one point is needed. */
+    /** Returns the {@code svg} element for at least one point. The page's style sheet must define its CSS classes. */
     public static String of(List<Point> points, ZoneId zone) {
         return new LatencyChart(points, zone).drawn();
     }

@@ -1,8 +1,8 @@
 package io.convoy.chart;
 
 /**
- * Writes SVG. Colours come from classes, so that a page's own style, dark or light, applies to it; every text is escaped. Numbers
- * have one digit after the point, which keeps pictures of thousands of clusters small.
+ * Writes SVG markup and escapes all text. Colours come from CSS classes, so that the page's light or dark theme
+ * applies. Numbers are rounded to one decimal, which keeps charts of thousands of clusters small.
  */
 final class Svg {
 
@@ -27,13 +27,13 @@ final class Svg {
         return this;
     }
 
-    /** Ends the element's tag; what follows is in it. */
+    /** Ends the start tag, so that the element's content can follow. */
     Svg in() {
         text.append('>');
         return this;
     }
 
-    /** Ends an element with nothing in it. */
+    /** Ends the start tag as a self-closing element. */
     Svg end() {
         text.append("/>");
         return this;
@@ -66,7 +66,7 @@ final class Svg {
         text.append("\"/>");
     }
 
-    /** A line through all of these points. */
+    /** Draws a line through all the given points. */
     void lines(String style, double[] x, double[] y) {
         open("path").with("class", style).append(" d=\"M");
         for (int place = 0; place < x.length; place++) {
@@ -81,7 +81,7 @@ final class Svg {
         say(words).close("text");
     }
 
-    /** What a pointer that rests on an element is told, and a screen reader reads. */
+    /** Writes a {@code title} element, which browsers show as a tooltip and screen readers announce. */
     Svg title(String words) {
         return open("title").in().say(words).close("title");
     }

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** A stretch of time as a stretch of a picture, with marks as close as their labels allow: from hours to years. */
+/** Maps a time range to x coordinates, and places ticks as densely as their labels allow, from hours to years. */
 final class TimeAxis {
 
     private static final int CLOSEST = 44;
 
-    /** How far marks are apart, what they say, and what stands above the first of each larger unit. */
+    /**
+     * A tick interval, with the formats of the tick labels and of the heading above the first tick of each larger unit.
+     */
     private enum Scale {
         HOUR(Duration.ofHours(1), "HH:mm", "EEEE d MMMM uuuu"),
         THREE_HOURS(Duration.ofHours(3), "HH:mm", "EEE d MMM"),
@@ -66,7 +68,10 @@ final class TimeAxis {
             };
         }
 
-        /** By the wall clock, also on days of 23 or 25 hours. */
+        /**
+         * Returns the next local time whose hour is a multiple of {@code hours}. This also works on days with 23 or 25
+         * hours.
+         */
         private static ZonedDateTime onTheClock(ZonedDateTime at, int hours) {
             int next = at.getHour() / hours * hours + hours;
             return next < 24 ? at.withHour(next) : at.plusDays(1).withHour(0);
@@ -74,9 +79,9 @@ final class TimeAxis {
     }
 
     /**
-     * A mark on the axis.
+     * A tick on the axis.
      *
-     * @param above what begins with it, for example a month; empty where that goes on
+     * @param heading the larger unit that starts at this tick, such as a month; empty if none starts
      */
     public record Mark(Instant at, String label, String above) {}
 
@@ -92,7 +97,7 @@ final class TimeAxis {
         this.width = width;
     }
 
-    /** Where an instant is; what is outside is at its edge. */
+    /** Returns the x coordinate of an instant, clamped to the edges of the axis. */
     public double x(Instant instant) {
         double part = (double) (instant.getEpochSecond() - span.from().getEpochSecond()) / seconds();
         return left + width * Math.max(0, Math.min(1, part));

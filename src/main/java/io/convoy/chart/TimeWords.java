@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Moments on the reader's clock. */
+/** Formats instants for charts, in the user's time zone. */
 final class TimeWords {
 
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm", Locale.ENGLISH);
@@ -13,7 +13,7 @@ final class TimeWords {
 
     private TimeWords() {}
 
-    /** For example {@code Fri 18 Dec 2026 18:30}. */
+    /** Formats an instant like {@code Fri 18 Dec 2026 18:30}. */
     public static String moment(Instant instant, ZoneId zone) {
         return MOMENT.format(instant.atZone(zone));
     }
