@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The demo, as a stranger runs it: its exit code says whether anything was lost, and its last lines say what failed. */
+/**
+ * Runs the demo in its own process, as a new user would. The exit code shows whether data was lost, and the last lines
+ * show what failed.
+ */
 final class DemoProcess {
 
     private static final long LONGEST_MINUTES = 30;
 
     private DemoProcess() {}
 
-    /** What it has printed, once it has ended well. */
+    /** Runs the demo, asserts that it succeeds, and returns its output. */
     static String run(String... options) throws IOException, InterruptedException {
         return awaitSuccess(start(options));
     }
@@ -33,7 +36,7 @@ final class DemoProcess {
     }
 
     private static String awaitSuccess(Process demo) throws IOException, InterruptedException {
-        // It ends its servers itself, and its output with them.
+        // On this signal the demo stops its own servers, which also closes its output.
         CompletableFuture.delayedExecutor(LONGEST_MINUTES, TimeUnit.MINUTES).execute(demo::destroy);
         List<String> told = new ArrayList<>();
         try (BufferedReader output = demo.inputReader()) {

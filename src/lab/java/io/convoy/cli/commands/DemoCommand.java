@@ -27,7 +27,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Moves a real Cassandra and a real Kafka cluster on this machine, from the inventory file to the proof. */
+/**
+ * The {@code demo} command, which migrates real Cassandra and Kafka clusters on this machine, from importing the
+ * inventory to verifying the result.
+ */
 @Command(
         name = "demo",
         description = "Start a real Cassandra and a real Kafka cluster on this machine and move them in turn"

@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What clients felt of a migration: their requests before it beside those of its phases, so that a slow machine is told from a
- * migration that hurts. Pure.
+ * The effect of a migration on its clients. Requests before the migration are compared with those in each phase, to
+ * distinguish a slow machine from a disruptive migration.
  *
- * @param software whose clients they are, for people
- * @param lost rows or records that were acknowledged and are gone, doubled or out of order
+ * @param software the name of the clients' server software, for messages
+ * @param lostWrites the acknowledged rows or records that are missing, duplicated or out of order
  */
 record ClientTimes(String software, long lost, List<WitnessReport.Phase> phases) {
 
@@ -22,7 +22,7 @@ record ClientTimes(String software, long lost, List<WitnessReport.Phase> phases)
         phases = List.copyOf(phases);
     }
 
-    /** One line: how slow requests were before, and at their slowest in a phase of the move. */
+    /** Returns one line with the 99th percentile latency before the migration and in its slowest phase. */
     String pace() {
         return "99 of 100 requests took at most "
                 + slowest(before()).map(ClientTimes::millis).orElse("?")
@@ -32,7 +32,7 @@ record ClientTimes(String software, long lost, List<WitnessReport.Phase> phases)
                         .orElse("");
     }
 
-    /** In one sentence what failed, whose fault it probably is, and what to look at; empty where nothing did. */
+    /** Describes what failed, the probable cause and what to check. The result is empty if nothing failed. */
     Optional<String> fault() {
         if (lost > 0) {
             return Optional.of(lost

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The demo from start to proof. */
+/**
+ * Runs the demo: it starts real clusters and a Convoy server, migrates the clusters under client load, and verifies
+ * that nothing was lost.
+ */
 public final class Demo {
 
     private static final Duration QUIET = Duration.ofSeconds(5);
@@ -115,7 +118,7 @@ public final class Demo {
                 narrator.say("At the same time " + String.join(", ", neighbours.names())
                         + " move, simulated without servers");
             }
-            // The clients have been working since before the planning.
+            // The clients have been running since before the planning, so that time counts towards their baseline.
             Duration used = Duration.ofNanos(System.nanoTime() - clientsStarted);
             Patience.pause(used.compareTo(QUIET) < 0 ? QUIET.minus(used) : Duration.ZERO);
             int atOnce = order.together() ? clusters.size() : 1;

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The cluster of {@code inventory/demo-bank.yaml}: mutual TLS, lightweight transactions, a view, an index and stale replicas. */
+/**
+ * The Cassandra cluster of {@code inventory/demo-bank.yaml}, which has mutual TLS, lightweight transactions, a view, an
+ * index and stale replicas.
+ */
 public final class DemoBank implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("bank");
@@ -101,7 +104,10 @@ public final class DemoBank implements DemoCluster {
         return LabAccounts.application(side.addresses(), side.datacenter()).with(key);
     }
 
-    /** They stop on one side before they start on the other. */
+    /**
+     * The bank's clients. They use lightweight transactions, so they stop in one datacenter before they start in the
+     * other.
+     */
     private record Tellers(BankClient client, ClientRoute before, ClientRoute after) implements DemoUsers {
 
         @Override

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The brokers that one of the demo's Kafka clusters leaves, and those that it gets.
+ * The source and target brokers of one of the demo's Kafka clusters.
  *
- * @param old numbered from 1
- * @param fresh numbered behind the old ones
+ * @param source the old brokers, numbered from 1
+ * @param target the new brokers, numbered after the old ones
  */
 record DemoBrokers(KafkaLayout old, KafkaLayout fresh) {
 
-    /** What its clients write to. */
+    /** Creates the topics to which the demo's clients write. */
     void makeTopics(int partitions) {
         KafkaWitness.createTopic(old.bootstrapServers(), partitions);
         TransactionWitness.createTopic(old.bootstrapServers(), partitions);
@@ -25,7 +25,10 @@ record DemoBrokers(KafkaLayout old, KafkaLayout fresh) {
         return DemoKafkaUsers.start(old.bootstrapServers(), fresh.bootstrapServers());
     }
 
-    /** By Kafka's own tools: no replica on the brokers that were to be left, no reassignment, no throttle. */
+    /**
+     * Checks with Kafka's own tools that the retired brokers have no replicas and that no reassignment or throttle
+     * remains. Returns the problems found.
+     */
     List<String> independentLook(boolean rolledBack) {
         KafkaLayout home = rolledBack ? old : fresh;
         int before = rolledBack ? 0 : old.addresses().size();

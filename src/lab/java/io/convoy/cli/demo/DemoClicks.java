@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The Kafka cluster of {@code inventory/demo.yaml} before its move: three brokers that keep their metadata in a ZooKeeper, in
- * which another cluster, {@code views}, lives too and stays.
+ * The Kafka cluster {@code clicks} of {@code inventory/demo.yaml}. Its three brokers share a ZooKeeper ensemble with
+ * another cluster, {@code views}, which is not migrated.
  */
 public final class DemoClicks implements DemoCluster {
 
@@ -56,7 +56,7 @@ public final class DemoClicks implements DemoCluster {
         lab.kafka(NEIGHBOUR.cluster(), NEIGHBOUR.orders()).start();
     }
 
-    /** Topics of several kinds, with records in them. */
+    /** Creates topics of several kinds and loads records into them. */
     @Override
     public void fill(ByteSize data) {
         String servers = OLD.bootstrapServers();

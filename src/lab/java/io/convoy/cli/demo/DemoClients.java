@@ -19,14 +19,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** Who uses the cluster while it moves: an application that writes and reads, and a job that creates and drops tables. */
+/**
+ * The clients of a demo Cassandra cluster during its migration: an application that writes and reads, and a job that
+ * creates and drops tables.
+ */
 final class DemoClients implements DemoUsers {
 
     private static final Logger LOG = Logger.getLogger(DemoClients.class);
-    /** As many writes, and as many reads: enough to notice every gap, and few enough for two cores that run eight servers. */
+    /**
+     * The rate of both writes and reads. It is high enough to notice every outage and low enough for two cores that run
+     * eight servers.
+     */
     private static final int REQUESTS_PER_SECOND = 15;
 
-    /** Each drop has every node flush every table. */
+    /** Drops are infrequent, because each makes every node flush every table. */
     private static final Duration BETWEEN_DROPS = Duration.ofSeconds(12);
 
     private final CassandraWitness witness;
@@ -43,10 +49,10 @@ final class DemoClients implements DemoUsers {
     }
 
     /**
-     * Begins to use a cluster.
+     * Starts the clients.
      *
-     * @param before how its clients reach it before the move
-     * @param after and after it; asked when they are told to
+     * @param sourceRoute how they reach the cluster before the migration
+     * @param targetRoute how they reach it afterwards; it is evaluated only from the cutover on
      */
     static DemoClients start(
             ConvoyClient convoy, ClusterName cluster, ClientRoute before, Supplier<ClientRoute> after) {
@@ -58,13 +64,16 @@ final class DemoClients implements DemoUsers {
         return new DemoClients(witness, dropper, before, after);
     }
 
-    /** What a customer's job does before a schema change: ask for a permit, and come back later where there is none. */
+    /**
+     * Requests a permit for a schema change, as a customer's job would. If the result is empty, the job tries again
+     * later.
+     */
     private static Optional<DropPermission.Lease> permit(ConvoyClient convoy, String permits, String table) {
         try {
             JsonNode permit = convoy.post(permits, Map.of("ttl", "PT60S", "purpose", "change " + table));
             return Optional.of(() -> giveBack(convoy, permits, permit));
         } catch (ApiRefusal | UncheckedIOException e) {
-            // Whatever is not a clear yes is a no: 423, a server that restarts, a cluster that it does not know.
+            // Any error counts as a denial: status 423, a restarting server, or an unknown cluster.
             return Optional.empty();
         }
     }
@@ -73,8 +82,8 @@ final class DemoClients implements DemoUsers {
         try {
             convoy.delete(permits + "/" + permit.path("id").asText());
         } catch (ApiRefusal | UncheckedIOException e) {
-            // It expires by itself.
-            LOG.debugf("Permit %s was not given back: %s", permit.path("id").asText(), e.getMessage());
+            // The permit expires on its own.
+            LOG.debugf("Permit %s was not released: %s", permit.path("id").asText(), e.getMessage());
         }
     }
 
@@ -96,7 +105,7 @@ final class DemoClients implements DemoUsers {
         dropper.cutOver(before);
     }
 
-    /** Stops the drops and the writes, and reads everything again, also each of these nodes' own copies. */
+    /** Stops the drops and the writes, then reads all rows back, including the local copies on each of these nodes. */
     WitnessReport witnessReport(List<String> nodes) {
         dropper.stop();
         return witness.report(nodes);
@@ -121,7 +130,7 @@ final class DemoClients implements DemoUsers {
     }
 
     private static Optional<String> incomplete(WitnessReport report, List<String> nodes) {
-        // A node that could not be asked is not in the map, and proves nothing.
+        // A node that could not be queried is missing from the map and counts as unverified.
         List<String> unproven = nodes.stream()
                 .filter(node -> !Long.valueOf(0).equals(report.missingByNode().get(node)))
                 .toList();

@@ -5,38 +5,43 @@ import io.convoy.cli.client.ConvoyClient;
 import java.util.List;
 import java.util.Map;
 
-/** One cluster that the demo moves. */
+/** A cluster that the demo starts and migrates. */
 interface DemoCluster extends AutoCloseable {
 
-    /** As the inventory names it. */
+    /** Returns the cluster's name in the inventory. */
     String name();
 
-    /** What it is and where it goes, in a few words. */
+    /** Returns a short description of the cluster and its target. */
     String story();
 
-    /** Environment variables that the inventory's references name. */
+    /** Returns the environment variables to which the inventory's secret references refer. */
     Map<String, String> secrets();
 
-    /** The inventory with what only this machine knows; asked when the cluster runs. */
+    /**
+     * Returns the inventory text with machine-specific values filled in. It is called after the cluster has started.
+     */
     default String completed(String inventory) {
         return inventory;
     }
 
-    /** Starts its servers. */
+    /** Starts the cluster's servers. */
     void start();
 
-    /** Puts data into it, and what its clients need. */
+    /** Loads test data and creates the tables or topics that the clients need. */
     void fill(ByteSize data);
 
-    /** Begins to use it, as applications would. */
+    /** Starts clients that use the cluster as applications would. */
     DemoUsers use(ConvoyClient convoy);
 
-    /** What a look that has nothing to do with Convoy finds wrong after the move, or after its rollback. */
+    /**
+     * Checks the cluster after its migration or rollback with tools that are independent of Convoy, and returns the
+     * problems found.
+     */
     default List<String> independentLook(boolean rolledBack) {
         return List.of();
     }
 
-    /** Ends what runs for it besides the lab's nodes. */
+    /** Stops any processes of this cluster other than the lab's nodes. */
     @Override
     default void close() {}
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** The users of all clusters of a demo. */
+/** The client workloads of all clusters in a demo. */
 final class DemoCrowd implements AutoCloseable {
 
     private final Map<DemoCluster, DemoUsers> users = new LinkedHashMap<>();
@@ -32,9 +32,9 @@ final class DemoCrowd implements AutoCloseable {
         users.values().forEach(user -> user.phase(name));
     }
 
-    /** What each proves of its run. */
+    /** Verifies each cluster's data and returns one report for each. */
     List<DemoReport> reports(Map<String, RunDetail> runs, boolean rolledBack) {
-        // The independent checks start tools in processes of their own, which takes seconds.
+        // The independent checks run in parallel, because each starts tools in separate processes and takes seconds.
         Map<DemoCluster, CompletableFuture<List<String>>> objections = new HashMap<>();
         users.keySet()
                 .forEach(cluster -> objections.put(

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who uses the demo's Kafka cluster: an idempotent producer, a consumer group that commits what it has read, and a transactional
- * producer.
+ * The clients of a demo Kafka cluster: an idempotent producer, a consumer group that commits its offsets, and a
+ * transactional producer.
  */
 final class DemoKafkaUsers implements DemoUsers {
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The demo's other clusters, whose moves are pretended. */
+/** The demo's clusters that have no servers and whose migrations are simulated with the {@code pretend} strategy. */
 final class DemoNeighbours {
 
     private static final Duration EVERY = Duration.ofSeconds(1);
@@ -22,7 +22,7 @@ final class DemoNeighbours {
         this.names = names;
     }
 
-    /** Plans and approves every one. */
+    /** Plans and approves every simulated cluster. */
     static DemoNeighbours approved(ConvoyClient convoy) {
         List<String> names = new ArrayList<>();
         for (JsonNode cluster : convoy.get("/clusters?limit=500").path("items")) {
@@ -46,7 +46,7 @@ final class DemoNeighbours {
         return names;
     }
 
-    /** Until each has moved. */
+    /** Waits until the runs of all simulated clusters have succeeded. */
     void await() {
         long began = System.nanoTime();
         while (!names.stream().allMatch(name -> state(name).equals("SUCCEEDED"))) {

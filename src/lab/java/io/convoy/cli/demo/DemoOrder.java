@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * What the demo shall do.
+ * The options of a demo.
  *
- * @param together whether the clusters move at the same time, instead of the second one starting at the cutover of the first
- * @param keep whether everything is left running in the end
- * @param data in the Cassandra cluster, replicas included
- * @param clusters of the inventory that it starts and moves, by name
+ * @param rollback whether the runs are rolled back at their point of no return
+ * @param concurrent whether the clusters are migrated at the same time; otherwise the second starts at the cutover of
+ *     the first
+ * @param keepRunning whether everything is left running at the end
+ * @param dataSize the amount of data in the Cassandra cluster, including replicas
+ * @param clusters the names of the inventory's clusters to start and migrate
  */
 public record DemoOrder(
         boolean rollback, boolean together, boolean keep, ByteSize data, Path inventory, Set<String> clusters) {

@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Somebody who, in the middle of the demo's program, holds all of it for a while, looks at why nothing moves, and lets go. */
+/**
+ * Acts as an operator who puts a hold on the whole program midway through the demo, shows why each run is waiting, and
+ * releases the hold.
+ */
 final class DemoPause {
 
     private static final Duration LENGTH = Duration.ofSeconds(2);
@@ -29,7 +32,7 @@ final class DemoPause {
         this.narrator = narrator;
     }
 
-    /** Comes once every run has taken some steps and none has ended. */
+    /** Demonstrates the hold once, as soon as every run has completed some steps and none has ended. */
     void mayCome(List<RunDetail> runs, ProgressBoard board) {
         if (over || runs.isEmpty() || !runs.stream().allMatch(DemoPause::isInTheMiddle)) {
             return;
@@ -55,7 +58,7 @@ final class DemoPause {
         narrator.say("Released: no step was started during the hold.");
     }
 
-    /** How many steps have ever been begun, as the audit tells it. */
+    /** Counts all steps that the audit record lists as started. */
     private long begun() {
         long begun = 0;
         String after = "0";

@@ -10,7 +10,7 @@ import io.convoy.lab.nodes.Lab;
 import java.util.List;
 import java.util.Map;
 
-/** The Kafka cluster {@code payments} of {@code inventory/demo.yaml} before its move: two brokers that are their own quorum. */
+/** The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers also form the KRaft quorum. */
 public final class DemoPayments implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("payments");

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Where a demo keeps its things: a home of its own, made anew each time. */
+/**
+ * The directory in which the demo keeps its files. It includes a separate Convoy home that is recreated for each demo.
+ */
 public record DemoPlace(Path directory) {
 
     public static DemoPlace of(ConvoyHome home) {
@@ -31,7 +33,7 @@ public record DemoPlace(Path directory) {
         return directory.resolve("changeplans");
     }
 
-    /** Every number that the clients noted. */
+    /** Returns the file with all measurements that the clients recorded. */
     Path report() {
         return directory.resolve("report.txt");
     }
@@ -40,8 +42,8 @@ public record DemoPlace(Path directory) {
         return directory.resolve("convoy.log");
     }
 
-    /** Forgets the server's data of an earlier demo; the lab clears its own. */
-    @SuppressWarnings("try") // the lock is held, not used
+    /** Deletes the server's data from an earlier demo. The lab clears its own data. */
+    @SuppressWarnings("try") // The lock is only held, never referenced.
     public void forgetServer() {
         Path home = home().directory();
         delete(serverLog());

@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Has the demo's clusters planned, and approves each plan by its digest, as a reviewer would. */
+/** Creates the plans of the demo's clusters and approves each by its digest, as a reviewer would. */
 final class DemoPlans {
 
     private final ConvoyClient convoy;
@@ -37,7 +37,7 @@ final class DemoPlans {
         String digest = latest.path("digest").asText();
         convoy.put(
                 "/clusters/" + cluster + "/plans/latest/approval",
-                Map.of("digest", digest, "comment", "demo: reviewed by whoever watches"));
+                Map.of("digest", digest, "comment", "demo: approved automatically"));
         narrator.say("  approved by its digest; with its rollback and its reasons it is in " + files.get(1));
         return latest;
     }

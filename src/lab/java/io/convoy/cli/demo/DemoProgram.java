@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The demo's program: the real clusters as pilots, the pretended ones beside them. */
+/** The demo's program: a pilot wave with the real clusters, and a parallel wave with the simulated ones. */
 final class DemoProgram {
 
     private final ConvoyClient convoy;
@@ -16,7 +16,11 @@ final class DemoProgram {
     private final Collection<String> pretended;
     private int atOnce;
 
-    /** @param atOnce how many of the real clusters may move at the same time */
+    /**
+     * Creates the program without storing it.
+     *
+     * @param concurrency how many of the real clusters may be migrated at the same time
+     */
     DemoProgram(ConvoyClient convoy, Collection<String> real, Collection<String> pretended, int atOnce) {
         this.convoy = convoy;
         this.real = real;
@@ -29,8 +33,8 @@ final class DemoProgram {
     }
 
     /**
-     * Lets a second real cluster start once the first has reached its cutover. From there on a run mostly waits, so the two do not
-     * compete for the processor.
+     * Lets a second real cluster start once the first has reached its cutover. From then on the first run mostly waits,
+     * so the two do not compete for the CPU.
      *
      * @return whether this call raised the limit
      */

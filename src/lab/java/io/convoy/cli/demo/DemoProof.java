@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What the demo proves in the end: by the clients, by the clusters' own tools, by planning again, and by the audit record. */
+/**
+ * Verifies the result of the demo with the clients' records, the clusters' own tools and the audit record. After a
+ * rollback it also plans again to confirm that the source is unchanged.
+ */
 final class DemoProof {
 
     private final ConvoyClient convoy;
@@ -24,7 +27,7 @@ final class DemoProof {
         this.place = place;
     }
 
-    /** Tells the evidence and writes every number down; returns what was lost or failed. */
+    /** Prints the evidence, writes all measurements to the report file, and returns the faults found. */
     List<String> of(List<DemoReport> reports, Map<String, JsonNode> plans, Consumer<String> say) throws IOException {
         List<String> faults = new ArrayList<>();
         StringBuilder details = new StringBuilder();
@@ -49,7 +52,7 @@ final class DemoProof {
         return faults;
     }
 
-    /** Planning again must find every fact that the first plan relied on unchanged. */
+    /** Plans the cluster again and checks that every fact on which the first plan relied is unchanged. */
     private List<String> changed(String cluster, JsonNode before, Consumer<String> say) {
         JsonNode again = convoy.post("/clusters/" + cluster + "/plans", Map.of());
         List<String> changed = SourceFacts.changed(before, again);

@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What the demo proves of one cluster, or not.
+ * The result of the demo for one cluster.
  *
- * @param state in which its run must have ended
- * @param objections of a look that has nothing to do with Convoy
+ * @param expectedState the state in which its run must have ended
+ * @param independentProblems the problems found by checks that are independent of Convoy
  */
 record DemoReport(RunDetail run, DemoUsers.Verdict verdict, String state, List<String> objections) {
 

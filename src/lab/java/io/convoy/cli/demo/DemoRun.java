@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows one cluster's run, and plays the people that it asks: the owners of its clients, and whoever says "no way back". */
+/**
+ * Follows one cluster's run in the demo and answers its gates. It acts both as the owners of the clients and as the
+ * operator who confirms the point of no return.
+ */
 final class DemoRun {
 
     private static final String ROLLING_BACK = "rolling back";
@@ -36,9 +39,10 @@ final class DemoRun {
     }
 
     /**
-     * The run as it stands now, after whoever it asks has answered; empty while it has not begun.
+     * Fetches the run and answers its current step if that waits for an answer. The result is empty if the run has not
+     * started.
      *
-     * @param othersMove whether it may have to wait for others
+     * @param otherRunsActive whether the run may still be waiting for other runs
      */
     Optional<RunDetail> look(boolean othersMove) {
         Optional<RunSummary> latest = RunView.findLatest(convoy, cluster);
@@ -75,13 +79,14 @@ final class DemoRun {
         boolean back = step.status().equals("UNDOING");
         users.phase(back ? ROLLING_BACK : step.phase());
         String kind = RunView.findActiveKind(step);
-        // Whoever is started anew before Convoy has looked once would seem to be there since before.
+        // Wait for Convoy's first poll of this step. A client that restarts before it would appear to be an old
+        // connection.
         boolean hasLooked = !kind.equals("leave-clients") || step.progress().isPresent();
         if (ASKING.contains(kind) && hasLooked && answered.add(step.id() + back)) {
             answer(run, step, back);
         }
-        // Clients with the new list may also contact an old broker, and Convoy then leaves the decision to the
-        // operator.
+        // Clients with the new bootstrap list may still contact an old broker, and Convoy then leaves the decision to
+        // the operator.
         if (kind.equals("leave-clients")
                 && RunView.awaitsConfirmation(step)
                 && answered.add(step.id() + " confirmed")) {
@@ -100,10 +105,10 @@ final class DemoRun {
             moveClients(back);
         }
         if (step.kind().equals("leave-clients") && !back) {
-            // Convoy sees for itself that they have moved.
+            // No confirmation is needed, because Convoy detects that the clients have switched.
             return;
         }
-        confirm(run, step, "the demo says yes");
+        confirm(run, step, "confirmed by the demo");
     }
 
     private void confirm(String run, StepView step, String comment) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A Convoy server as a process of its own, as an operator would run it. */
+/** A Convoy server that runs in a separate process, as an operator would run it. */
 final class DemoServer implements AutoCloseable {
 
     private static final Duration LONGEST_START = Duration.ofMinutes(2);
@@ -39,7 +39,8 @@ final class DemoServer implements AutoCloseable {
         ProcessBuilder command = new ProcessBuilder(List.of(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-XX:+UseSerialGC",
-                        // It shares its cores with the servers that it moves, and lives for minutes. Benchmarks want 4.
+                        // The server shares its cores with the clusters and runs only for minutes, so it uses only C1.
+                        // Benchmarks set level 4.
                         "-XX:TieredStopAtLevel=" + Integer.getInteger("convoy.demo.compiler", 1),
                         "-XX:MetaspaceSize=192m",
                         "-Xms192m",
@@ -52,7 +53,7 @@ final class DemoServer implements AutoCloseable {
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(place.serverLog().toFile()));
         command.environment().put("CONVOY_PROVISION_ADAPTER", "lab");
-        // All that the demo has is on this machine.
+        // Everything in the demo runs on this machine, so hooks must be allowed to call loopback addresses.
         command.environment().put("CONVOY_HOOKS_LOOPBACK", "true");
         command.environment().put("CONVOY_HOME", place.home().directory().toString());
         command.environment().put("CONVOY_PORT", Integer.toString(port));
@@ -67,7 +68,7 @@ final class DemoServer implements AutoCloseable {
         }
     }
 
-    /** The application that this very process runs. */
+    /** Returns the path of the jar that this process is running. */
     static Path jar() {
         return Path.of(System.getProperty(
                         "convoy.jar", System.getProperty("java.class.path").split(":", -1)[0]))

@@ -20,7 +20,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster of {@code inventory/demo-k8ssandra.yaml}: K8ssandra on one Kubernetes cluster, which moves to another. */
+/**
+ * The cluster of {@code inventory/demo-k8ssandra.yaml}: a K8ssandra cluster that is migrated from one Kubernetes
+ * cluster to another.
+ */
 public final class DemoShop implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("shop");
@@ -38,7 +41,11 @@ public final class DemoShop implements DemoCluster {
         this(lab, place, List.of(OLD));
     }
 
-    /** @param datacenters of the old cluster; its clients use {@code dc-old} */
+    /**
+     * Creates the cluster without starting it.
+     *
+     * @param datacenters the datacenters of the source cluster; its clients use {@code dc-old}
+     */
     DemoShop(Lab lab, DemoPlace place, List<String> datacenters) {
         this.lab = lab;
         this.datacenters = List.copyOf(datacenters);
@@ -55,7 +62,10 @@ public final class DemoShop implements DemoCluster {
         return "a K8ssandraCluster of 2 real Cassandra nodes on one Kubernetes API server → one of 2 on another";
     }
 
-    /** The server's configuration says whose files an inventory may name, and who is no client: the lab's operators log in by CQL. */
+    /**
+     * Returns the server settings for this cluster. They allow the inventory to name files in its directory, and they
+     * declare the CQL login of the lab's Kubernetes operators a tool instead of a client.
+     */
     @Override
     public Map<String, String> secrets() {
         return Map.of(

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The cluster of {@code inventory/demo.yaml} before its move: three nodes in three racks, with data in several keyspaces. */
+/**
+ * The Cassandra cluster {@code orders} of {@code inventory/demo.yaml}: three nodes in three racks, with data in several
+ * keyspaces.
+ */
 public final class DemoSource implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("orders");
@@ -51,7 +54,7 @@ public final class DemoSource implements DemoCluster {
         LoadOrder order = new LoadOrder(
                 List.of(
                         KeyspaceLayout.inDatacenter("orders", OLD, NODES),
-                        // Old clusters still have one of these; the plan converts it.
+                        // Older clusters often still have a SimpleStrategy keyspace, which the plan converts.
                         new KeyspaceLayout.Simple("archive", NODES)),
                 data);
         DataLoader.load(operator(), order, progress -> {});
@@ -89,7 +92,9 @@ public final class DemoSource implements DemoCluster {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** The operator's {@code user:password}, as the environment variable that the inventory names holds it. */
+    /**
+     * Returns the operator's {@code user:password}, as the value for the environment variable that the inventory names.
+     */
     static String operatorSecret() {
         return operator().user() + ":" + operator().password();
     }

@@ -3,31 +3,31 @@ package io.convoy.cli.demo;
 import java.util.List;
 import java.util.Optional;
 
-/** Those who use a cluster all through its move, and can tell in the end how they fared. */
+/** The clients that use a cluster throughout its migration and report afterwards how it affected them. */
 interface DemoUsers extends AutoCloseable {
 
-    /** Tells them what goes on, so that they time their requests by phase. */
+    /** Starts a new phase, so that the clients' requests are measured for each phase. */
     void phase(String name);
 
-    /** What the owners of the clients do when they are asked to: deploy them with the new addresses. */
+    /** Switches the clients to the new nodes' addresses, as their owners would at the cutover. */
     void cutOver();
 
-    /** The way back, before the new nodes go away. */
+    /** Switches the clients back to the old nodes, before a rollback removes the new ones. */
     void cutBack();
 
-    /** Stops them and has them read everything again. */
+    /** Stops the clients, reads back everything that they wrote, and returns the result. */
     Verdict verdict(boolean rolledBack);
 
-    /** Ends their connections. Those who use lightweight transactions are asked to before they cut over, or back. */
+    /** Closes the clients' connections. Clients with lightweight transactions are also closed before each switch. */
     @Override
     void close();
 
     /**
-     * How they fared.
+     * The result of verifying a workload.
      *
-     * @param evidence a few lines for people
-     * @param details every number, for whoever wants to know more
-     * @param fault what was lost or failed, in one sentence; empty where nothing was
+     * @param evidence a few summary lines for the user
+     * @param details all measurements, for the report file
+     * @param fault one sentence on what was lost or failed; empty if nothing was
      */
     record Verdict(List<String> evidence, String details, Optional<String> fault) {
 

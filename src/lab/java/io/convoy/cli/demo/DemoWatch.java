@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Watches the demo's runs until each has ended, or until one needs somebody whom the demo does not play. */
+/**
+ * Polls the demo's runs until all have ended, or until one needs an operator's action that the demo does not perform.
+ */
 final class DemoWatch {
 
     private static final Duration EVERY = Duration.ofSeconds(1);
@@ -27,7 +29,7 @@ final class DemoWatch {
         this.pause = pause;
     }
 
-    /** The runs as they stand in the end, by cluster. */
+    /** Follows the runs and returns their final state, by cluster. */
     Map<String, RunDetail> follow(Map<String, DemoRun> followed) {
         ProgressBoard board = new ProgressBoard(narrator.out());
         Map<String, RunDetail> seen = new LinkedHashMap<>();
@@ -53,7 +55,7 @@ final class DemoWatch {
         return runs.values().stream().allMatch(RunView::isStopped);
     }
 
-    /** Why runs wait for a person, in their own words. */
+    /** Returns a message with the reason for each run that needs an operator's attention. */
     static List<String> stuck(Map<String, RunDetail> runs) {
         return runs.values().stream()
                 .filter(run -> RunView.isStopped(run) && !RunView.isCompleted(run))

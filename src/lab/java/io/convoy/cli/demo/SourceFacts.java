@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Compares what two plans say of the cluster as it is. */
+/** Compares the facts that two plans record about the same cluster. */
 final class SourceFacts {
 
     private SourceFacts() {}
 
-    /** The facts that a plan depends on and that are not the same in both; how much data there is may differ. */
+    /**
+     * Describes each fact that a plan depends on and that differs between the two plans. Informative facts, such as the
+     * data size, are ignored.
+     */
     static List<String> changed(JsonNode before, JsonNode after) {
         Map<String, String> then = facts(before);
         Map<String, String> now = facts(after);

@@ -1,4 +1,4 @@
-/** Moves real clusters on this machine, from the inventory to the proof. Its door is {@link Demo}. */
+/** The demo, which migrates real clusters on this machine and verifies the result. The entry point is {@link Demo}. */
 @NullMarked
 package io.convoy.cli.demo;
 

@@ -2,7 +2,9 @@ package io.convoy.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** An answer of 4xx or 5xx, with what the problem document says. */
+/**
+ * Thrown when the server responds with status 4xx or 5xx. The message is built from the response's problem document.
+ */
 public final class ApiRefusal extends RuntimeException {
 
     private static final int MOST_PROBLEMS = 20;

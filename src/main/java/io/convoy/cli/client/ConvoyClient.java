@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Speaks to a Convoy server; {@code CONVOY_URL} names it, {@code CONVOY_TOKEN} is the bearer token where it asks for one. */
+/**
+ * An HTTP client for the API of a Convoy server. {@code CONVOY_URL} gives the server's address, and {@code
+ * CONVOY_TOKEN} the bearer token if the server requires one.
+ */
 public final class ConvoyClient {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -40,7 +43,7 @@ public final class ConvoyClient {
                 Optional.ofNullable(environment.get("CONVOY_TOKEN")));
     }
 
-    /** Of a page of the console. */
+    /** Returns the absolute URL of a page of the web console. */
     public URI address(String path) {
         return base.resolve(path);
     }
@@ -58,7 +61,7 @@ public final class ConvoyClient {
         return Answers.readAll(get(path).path("items"), type);
     }
 
-    /** The resource in another form, for example {@code text/markdown}. */
+    /** Returns a resource as text in the given media type, for example {@code text/markdown}. */
     public String getAs(String path, String mediaType) {
         return PlainText.of(
                 send("GET", path, BodyPublishers.noBody(), mediaType).body());
@@ -68,7 +71,7 @@ public final class ConvoyClient {
         return read(send("POST", path, jsonOf(body), "application/json"));
     }
 
-    /** As {@link #post}, with the answer in another form. */
+    /** Posts a JSON body and returns the response as text in the given media type. */
     public String postFor(String path, Object body, String mediaType) {
         return PlainText.of(send("POST", path, jsonOf(body), mediaType).body());
     }
@@ -77,12 +80,12 @@ public final class ConvoyClient {
         return read(send("POST", path, BodyPublishers.ofByteArray(body), "application/json"));
     }
 
-    /** Sends files as a form. */
+    /** Uploads files as a multipart form and returns the JSON response. */
     public JsonNode postForm(String path, FormFiles form) {
         return read(send(formRequest(path, form, "application/json")));
     }
 
-    /** As {@link #postForm}, with the answer in another form. */
+    /** Uploads files as a multipart form and returns the response as text in the given media type. */
     public String postFormFor(String path, FormFiles form, String mediaType) {
         return PlainText.of(send(formRequest(path, form, mediaType)).body());
     }
@@ -111,7 +114,7 @@ public final class ConvoyClient {
         return read(send(path.startsWith("/program") ? overThePresent(request) : request));
     }
 
-    /** The program is replaced over the version that stands. */
+    /** Makes the request conditional on the program's current ETag, or on there being no program yet. */
     private HttpRequest.Builder overThePresent(HttpRequest.Builder request) {
         return send("GET", "/program", BodyPublishers.noBody(), "application/json")
                 .headers()
@@ -124,7 +127,7 @@ public final class ConvoyClient {
         send("DELETE", path, BodyPublishers.noBody(), "application/json");
     }
 
-    /** Whether the server says that it is ready. */
+    /** Returns whether the server's readiness check succeeds. */
     public boolean isReady() {
         try {
             HttpRequest request = HttpRequest.newBuilder(base.resolve("/q/health/ready"))
@@ -166,7 +169,7 @@ public final class ConvoyClient {
                     "No Convoy answers at " + base + ": start one with ./convoy up, or set CONVOY_URL", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while " + base + " was asked", e);
+            throw new IllegalStateException("Interrupted while waiting for a response from " + base, e);
         }
     }
 

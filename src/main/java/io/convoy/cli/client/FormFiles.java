@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Files as {@code multipart/form-data}, in memory. */
+/** A {@code multipart/form-data} request body with files, held in memory. */
 public final class FormFiles {
 
     private final String boundary = "convoy-" + UUID.randomUUID();
@@ -18,7 +18,7 @@ public final class FormFiles {
 
     private FormFiles() {}
 
-    /** The files of an import, and how to read them. */
+    /** Creates the form for an import from its files and an optional mapping file. */
     public static FormFiles of(List<Path> files, Optional<Path> mapping) throws IOException {
         FormFiles form = new FormFiles();
         for (Path file : files) {

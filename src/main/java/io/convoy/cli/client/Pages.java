@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Follows a list answer to its end. */
+/** Fetches all pages of a paginated API list and returns their items as one array. */
 public final class Pages {
 
     private static final int MOST_PER_PAGE = 200;

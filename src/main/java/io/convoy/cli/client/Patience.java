@@ -2,7 +2,7 @@ package io.convoy.cli.client;
 
 import java.time.Duration;
 
-/** The pause between two looks of a command that waits for something. */
+/** Sleeps between the polls of a waiting command, turning an interrupt into an unchecked exception. */
 public final class Patience {
 
     private Patience() {}

@@ -3,12 +3,15 @@ package io.convoy.cli.client;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keeps names and reasons that somebody has written from moving the cursor, or worse, in the terminal of whoever reads them. */
+/**
+ * Removes control characters from server responses, so that names and reasons written by one user cannot inject escape
+ * sequences into another user's terminal.
+ */
 final class PlainText {
 
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cntrl}\\x{80}-\\x{9F}&&[^\\n\\t]]");
 
-    /** Any escape of JSON, so that a backslash before it is told from one that begins it. */
+    /** Matches every JSON escape, so that an escaped backslash is not mistaken for the start of another escape. */
     private static final Pattern ESCAPES = Pattern.compile("\\\\(?:u[0-9A-Fa-f]{4}|.)");
 
     private static final Pattern ESCAPED_CONTROLS =
@@ -20,7 +23,7 @@ final class PlainText {
         return CONTROLS.matcher(text).replaceAll("");
     }
 
-    /** The same JSON with blanks for the control characters in its texts. */
+    /** Returns the JSON with escaped control characters in its strings replaced by spaces. */
     static String ofJson(String json) {
         return ESCAPES.matcher(of(json))
                 .replaceAll(escape -> ESCAPED_CONTROLS.matcher(escape.group()).matches()

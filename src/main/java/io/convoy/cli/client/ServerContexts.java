@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The servers that a user works with, by name, and which of them is meant when none is named. */
+/** Stores the named servers (contexts) that a user of the command line works with, and which of them is the default. */
 public final class ServerContexts {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,7 +25,10 @@ public final class ServerContexts {
         this.file = file;
     }
 
-    /** The user's own: {@code CONVOY_CONTEXTS}, or {@code convoy/contexts.json} where programs keep their settings. */
+    /**
+     * Opens the user's contexts file: {@code CONVOY_CONTEXTS} if set, or else {@code convoy/contexts.json} in the XDG
+     * configuration directory.
+     */
     public static ServerContexts of(Map<String, String> environment) {
         Path settings = Path.of(environment.getOrDefault(
                 "XDG_CONFIG_HOME",
@@ -36,9 +39,9 @@ public final class ServerContexts {
     }
 
     /**
-     * A server.
+     * The address and credentials of one server.
      *
-     * @param token where its token is found, never the token itself; without one {@code CONVOY_TOKEN} is sent
+     * @param token a reference to its token, never the token itself; if null, {@code CONVOY_TOKEN} is sent
      */
     public record Server(
             URI url,
@@ -53,7 +56,7 @@ public final class ServerContexts {
             }
         }
 
-        /** What the environment says when this server is meant. */
+        /** Returns a copy of the environment with {@code CONVOY_URL} and {@code CONVOY_TOKEN} set for this server. */
         Map<String, String> in(Map<String, String> environment) {
             Map<String, String> all = new TreeMap<>(environment);
             all.put("CONVOY_URL", url.toString());
@@ -68,7 +71,7 @@ public final class ServerContexts {
         }
     }
 
-    /** All of them, and the name of the one that is in use. */
+    /** The content of the contexts file: all servers by name, and the name of the current one. */
     public record Known(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String current,
@@ -95,11 +98,11 @@ public final class ServerContexts {
         try {
             return Files.exists(file) ? JSON.readValue(file.toFile(), Known.class) : new Known(null, Map.of());
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " cannot be read; mend or delete it", e);
+            throw new UncheckedIOException(file + " cannot be read; correct or delete it", e);
         }
     }
 
-    /** Adds a server or changes it; the first one is in use at once. */
+    /** Adds or replaces a server. It becomes the current context if there is none. */
     public void add(String name, Server server) {
         Known known = known();
         known.servers().put(name, server);
@@ -123,7 +126,7 @@ public final class ServerContexts {
         try {
             Path directory = file.toAbsolutePath().getParent();
             Files.createDirectories(directory);
-            // Whoever reads meanwhile finds the old text or the new one, never half of it.
+            // The file is replaced atomically, so that a concurrent reader never sees partial content.
             Path next = Files.createTempFile(directory, "contexts", ".json");
             JSON.writerWithDefaultPrettyPrinter().writeValue(next.toFile(), known);
             Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
@@ -132,7 +135,10 @@ public final class ServerContexts {
         }
     }
 
-    /** The name of the context that is meant: the one asked for, or the one in use unless the environment names a server. */
+    /**
+     * Returns the name of the context to use. A requested name takes precedence. Otherwise {@code CONVOY_CONTEXT} or
+     * the current context applies, unless the environment names a server directly.
+     */
     public Optional<String> meant(Optional<String> asked, Map<String, String> environment) {
         if (asked.isPresent() || environment.containsKey("CONVOY_URL") || environment.containsKey("CONVOY_PORT")) {
             return asked;
@@ -140,7 +146,7 @@ public final class ServerContexts {
         return Optional.ofNullable(environment.get("CONVOY_CONTEXT")).or(() -> Optional.ofNullable(known().current()));
     }
 
-    /** A connection to the server of a context. */
+    /** Creates a client for the server of a context. */
     public ConvoyClient client(String name, Map<String, String> environment) {
         return ConvoyClient.of(known().named(name).in(environment));
     }

@@ -3,12 +3,12 @@ package io.convoy.cli.client;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** What somebody has typed, as a part of a URL. */
+/** Encodes user input for use in a URL. */
 public final class UrlText {
 
     private UrlText() {}
 
-    /** For a path or a query; a slash stays one, as in {@code region:aws/us-east-1}. */
+    /** Encodes text for a path or a query. Slashes and colons are kept, as in {@code region:aws/us-east-1}. */
     public static String of(String typed) {
         return URLEncoder.encode(typed, StandardCharsets.UTF_8)
                 .replace("+", "%20")

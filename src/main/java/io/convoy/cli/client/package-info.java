@@ -1,4 +1,4 @@
-/** Speaks to a Convoy server. Its door is {@link ConvoyClient}. */
+/** The command line's HTTP client for a Convoy server. The entry point is {@link ConvoyClient}. */
 @NullMarked
 package io.convoy.cli.client;
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Approves plans by their digests. */
+/** The {@code approve} command, which approves the latest change plan of each cluster by its digest. */
 @Command(
         name = "approve",
         description = "Approve the latest change plan of each cluster by its digest.",

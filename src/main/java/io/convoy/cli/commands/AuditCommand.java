@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Has the audit's hash chain proven, and the history that it tells. */
+/** The {@code audit} command, whose subcommands verify, checkpoint and export the audit record. */
 @Command(
         name = "audit",
         description = "Work with the audit record.",
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         subcommands = {AuditCommand.Verify.class, AuditCommand.Checkpoint.class, AuditCommand.Export.class})
 final class AuditCommand {
 
-    /** Walks the whole chain, and has every entry checked against what was promised. */
+    /** Asks the server to verify the whole hash chain and to check the recorded history against the program's rules. */
     @Command(
             name = "verify",
             description = {
@@ -71,7 +71,10 @@ final class AuditCommand {
             return AuditVerdict.isFine(verification) ? 0 : 1;
         }
 
-        /** Their signatures are proven here, so that nobody has to believe the server. */
+        /**
+         * Reads the checkpoints and verifies their signatures locally, so that the user does not have to trust the
+         * server.
+         */
         private List<String> checkpoints(Path file) throws IOException {
             List<AuditCheckpoint> read = Files.readAllLines(file).stream()
                     .filter(line -> !line.isBlank())
@@ -85,7 +88,7 @@ final class AuditCommand {
         }
     }
 
-    /** Prints a line that proves later what the record was. */
+    /** Prints a signed checkpoint, which later proves that the record up to this point is unchanged. */
     @Command(
             name = "checkpoint",
             description = {
@@ -105,7 +108,7 @@ final class AuditCommand {
         }
     }
 
-    /** Prints the whole record as it is stored. */
+    /** Prints the whole audit record exactly as it is stored. */
     @Command(
             name = "export",
             description = {
@@ -115,7 +118,10 @@ final class AuditCommand {
             mixinStandardHelpOptions = true)
     static final class Export implements Runnable {
 
-        /** At its end: the page is printed as it came, since each entry's hash is that of its text. */
+        /**
+         * Finds the cursor at the end of a page. The page is printed without parsing it, because each entry's hash
+         * covers its exact text.
+         */
         private static final Pattern NEXT = Pattern.compile("\"next\":\"(\\d+)\"}\\s*$");
 
         @Mixin

@@ -7,7 +7,7 @@ import java.util.Map;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 
-/** Lists the commands by what one wants to do. */
+/** Renders the command list of the help text, grouped by task. */
 final class CommandGroups implements IHelpSectionRenderer {
 
     private static final int NAMES = 13;

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints a script that has the shell complete commands and options. */
+/** The {@code completion} command, which prints a shell script for completing commands and options. */
 @Command(
         name = "completion",
         description = "Print a script for bash and zsh that completes commands: source <(./convoy completion)",

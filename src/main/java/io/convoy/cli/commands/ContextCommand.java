@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** For those who work with several servers: names them, and says which one is meant. */
+/** The {@code context} command, which manages named servers and selects the one that other commands use. */
 @Command(
         name = "context",
         description = "Name the servers that you work with, and choose the one in use.",
@@ -84,7 +84,7 @@ final class ContextCommand {
         return say("In use: " + name + ", " + contexts.known().named(name).url());
     }
 
-    @Command(name = "remove", description = "Forget a server.", mixinStandardHelpOptions = true)
+    @Command(name = "remove", description = "Remove a named server.", mixinStandardHelpOptions = true)
     int remove(@Parameters(paramLabel = "NAME") String name) {
         contexts.remove(name);
         return say("Removed: " + name);

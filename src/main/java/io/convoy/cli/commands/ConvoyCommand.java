@@ -12,7 +12,10 @@ import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The command {@code convoy} with all of its subcommands. Exit codes: 0 done, 1 failed, 2 usage or differences found. */
+/**
+ * The root command {@code convoy} with all of its subcommands. The exit code is 0 for success, 1 for a failure, and 2
+ * for a usage error or if differences were found.
+ */
 @Command(
         name = "convoy",
         mixinStandardHelpOptions = true,

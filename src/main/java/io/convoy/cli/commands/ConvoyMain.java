@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import io.quarkus.runtime.annotations.QuarkusMain;
 
-/** Entry point of every command; only {@code up} starts the server in this process. */
+/** The entry point of every command. Only {@code up} starts the server in this process. */
 @QuarkusMain
 public final class ConvoyMain {
 

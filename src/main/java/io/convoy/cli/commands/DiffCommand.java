@@ -27,7 +27,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares what is with what was, or with what a file says. */
+/**
+ * The {@code diff} command, which compares plan revisions, program versions, or a file with the server's current state.
+ */
 @Command(
         name = "diff",
         description = "Compare revisions of a plan, versions of the program, or an inventory file with the inventory.",

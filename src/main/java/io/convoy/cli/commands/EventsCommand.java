@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows who did what. */
+/** The {@code events} command, which lists the entries of the audit record and can follow new ones. */
 @Command(name = "events", description = "Show decisions and actions, the newest last.", mixinStandardHelpOptions = true)
 final class EventsCommand implements Callable<Integer> {
 

@@ -23,7 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows what was proven of a cluster, or writes the report that customers and auditors get. */
+/**
+ * The {@code evidence} command, which shows the evidence of a cluster's migration or saves it as a report for customers
+ * and auditors.
+ */
 @Command(
         name = "evidence",
         description = "Show what the move of a cluster has proven, or save the report for customers and auditors.",

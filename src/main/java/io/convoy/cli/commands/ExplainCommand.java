@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Says why a cluster is or is not moving. */
+/** The {@code explain} command, which shows why a cluster's migration is or is not progressing. */
 @Command(
         name = "explain",
         description = "Show why a cluster is or is not moving, and when that is expected to change.",

@@ -12,7 +12,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Says when the program is likely to end, and what never will. */
+/**
+ * The {@code forecast} command, which shows when each wave and the program are likely to end, and which clusters will
+ * never finish.
+ */
 @Command(
         name = "forecast",
         description = "Show when the program is likely to end, and which clusters will not end as things are.",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists what the server has. */
+/** The {@code get} command, which lists the server's resources of one kind. */
 @Command(
         name = "get",
         description = "List clusters, runs, waves, holds, limits, calendars, versions of the program, or subscribers.",
@@ -57,7 +57,10 @@ final class GetCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** The server refuses those that do not belong to what is listed. */
+    /**
+     * Builds the query string from the given filters. The server rejects a filter that does not apply to the listed
+     * kind.
+     */
     private String filter() {
         Map<String, @Nullable String> given = new LinkedHashMap<>();
         given.put("select", select);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Brings an inventory file, or a running cluster, into the inventory. */
+/** The {@code import} command, which adds the clusters from files, or one running cluster, to the inventory. */
 @Command(
         name = "import",
         description =
@@ -87,7 +87,7 @@ final class ImportCommand implements Callable<Integer> {
     @Mixin
     Session session;
 
-    /** A file, or a cluster that runs. */
+    /** The source of an import: either files or a running cluster. */
     static final class Origin {
 
         @Parameters(
@@ -103,7 +103,7 @@ final class ImportCommand implements Callable<Integer> {
         Running running;
     }
 
-    /** A cluster that the server can reach. */
+    /** The options for reading a running cluster that the server can reach. */
     static final class Running {
 
         @Option(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Has change plans made for clusters and writes them where reviewers look. */
+/** The {@code plan} command, which asks the server to create change plans and writes them to files for review. */
 @Command(
         name = "plan",
         description = "Create the change plan of each cluster; writes DIR/FLEET/CLUSTER.yaml and .md.",
@@ -76,7 +76,8 @@ final class PlanCommand implements Callable<Integer> {
         List<String> blockers = plan.describeBlockers();
         session.say(blockers);
         session.list(revision.at("/plan/steps"), STEPS);
-        // The table is longer than a screen. Scripts read the first line, and people the last ones.
+        // The table is longer than a screen, so blockers are printed twice: scripts read the first line, and users the
+        // last ones.
         session.say(plan.describeWarnings());
         session.say(blockers);
         return blockers.isEmpty() ? 0 : BLOCKED;

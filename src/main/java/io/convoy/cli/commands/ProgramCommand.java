@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the program, or replaces it with a file. */
+/** The {@code program} command, which shows the program or replaces it with the content of a file. */
 @Command(
         name = "program",
         description = "Show the program (limits, windows, waves), or replace it with FILE, YAML or JSON.",
@@ -56,7 +56,10 @@ final class ProgramCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** As YAML that can be edited and sent back. */
+    /**
+     * Returns the program as YAML that can be edited and uploaded again, with a comment for each selector that matches
+     * no cluster.
+     */
     private static List<String> words(ConvoyClient convoy) {
         List<String> lines = new ArrayList<>(
                 convoy.getAs("/program", "application/yaml").lines().toList());

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /**
- * Gives every cluster of an inventory file that has no target yet one: its first datacenter is replaced by another one with as many
- * nodes in as many racks. People correct the file before they import it.
+ * Adds a proposed target to every cluster of an inventory file that has none. The target replaces the cluster's first
+ * datacenter with one that has the same number of racks and nodes. The operator corrects the file before importing it.
  *
- * @param provider where the clusters move to
- * @param strategy empty for the one that suits the kind of cluster
+ * @param provider the provider to which the clusters are migrated
+ * @param strategy the migration strategy; empty for the default of the cluster's kind
  */
 record ProposedTargets(String provider, String region, String strategy) {
 
@@ -27,7 +27,7 @@ record ProposedTargets(String provider, String region, String strategy) {
             .enable(YAMLGenerator.Feature.INDENT_ARRAYS_WITH_INDICATOR)
             .build();
 
-    /** Reads {@code gcp/us-east1}. */
+    /** Parses a destination such as {@code gcp/us-east1}. */
     static ProposedTargets to(String place, String strategy) {
         String[] parts = place.split("/", -1);
         if (parts.length != 2 || parts[0].isBlank() || parts[1].isBlank()) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows a plan as its reviewer reads it, below where its cluster stands. */
+/** The {@code review} command, which shows an overview of a cluster followed by its latest change plan. */
 @Command(
         name = "review",
         description = "Show a cluster's latest change plan with its rollback, as Markdown.",

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a whole program on a virtual clock. */
+/** The {@code simulate} command, which runs a whole program on a virtual clock. */
 @Command(
         name = "simulate",
         description = "Simulate a whole program: when it ends, which cluster waits for which, what each limit costs.",

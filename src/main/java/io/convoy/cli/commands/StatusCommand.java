@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows where the fleet, or one cluster, stands. */
+/** The {@code status} command, which shows the state of the whole fleet or of one cluster. */
 @Command(
         name = "status",
         description = "Show every cluster with its run; or one cluster: its wave, plan, run, window, holds and nodes.",
@@ -99,7 +99,10 @@ final class StatusCommand implements Callable<Integer> {
                                 .toList());
     }
 
-    /** Why none of them is available, where that is the same for all: it need not be read on each line. */
+    /**
+     * Returns the reason why the nodes are unavailable if it is the same for all, so that it need not be repeated on
+     * each line.
+     */
     private static Optional<String> sharedReason(List<NodeStatusBody> nodes) {
         Set<String> reasons = nodes.stream().map(NodeStatusBody::reason).collect(Collectors.toSet());
         return reasons.size() == 1

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Looks after the tokens with which people and programs call the API. */
+/** The {@code token} command, which manages the tokens with which users and programs call the API. */
 @Command(name = "token", description = "Create, list, exchange and revoke API tokens.", mixinStandardHelpOptions = true)
 final class TokenCommand {
 
@@ -88,7 +88,7 @@ final class TokenCommand {
         return 0;
     }
 
-    /** The token alone, for {@code CONVOY_TOKEN=$(…)}. */
+    /** Prints only the token, so that it can be captured with {@code CONVOY_TOKEN=$(…)}. */
     private static int print(Session session, JsonNode made) {
         session.show(
                 made,

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Runs the server in this process until it is told to stop. */
+/** The {@code up} command, which runs the server in this process until it is stopped. */
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
@@ -52,7 +52,10 @@ final class UpCommand implements Callable<Integer> {
         return serveWithOwnPostgres(home);
     }
 
-    /** PostgreSQL stops last, when Quarkus and with it Quartz have signed off. */
+    /**
+     * Starts PostgreSQL and runs the server. PostgreSQL stops last, after Quarkus and its Quartz scheduler have shut
+     * down.
+     */
     private int serveWithOwnPostgres(ConvoyHome home) {
         HomeLock lock = HomeLock.take(home);
         OwnPostgres postgres = OwnPostgres.start(home);
@@ -64,7 +67,10 @@ final class UpCommand implements Callable<Integer> {
         return serve(signedOff);
     }
 
-    /** Returns when the server has stopped, whatever made it stop; Quarkus' own handler would call System.exit here. */
+    /**
+     * Runs the server and returns its exit code when it has stopped for any reason. The default handler of Quarkus
+     * would call {@code System.exit} instead.
+     */
     private int serve(CountDownLatch signedOff) {
         AtomicInteger exitCode = new AtomicInteger();
         try {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Follows a run until it ends or needs somebody. */
+/** The {@code watch} command, which follows a run until it ends or needs an operator's attention. */
 @Command(
         name = "watch",
         description = "Follow a cluster's run with live progress bars until it ends or needs attention.",

@@ -1,4 +1,4 @@
-/** One class for each command. Its door is {@link ConvoyMain}. */
+/** The commands of the command line, one class for each. The entry point is {@link ConvoyMain}. */
 @NullMarked
 package io.convoy.cli.commands;
 

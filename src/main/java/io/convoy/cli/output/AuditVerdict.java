@@ -5,7 +5,7 @@ import io.convoy.api.audit.HistoryBody;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The verification of the audit record, in words. */
+/** Formats the result of verifying the audit record. */
 public final class AuditVerdict {
 
     private AuditVerdict() {}

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where a cluster stands, on a few lines: whose it is, its wave, plan, run, window and holds, and what it waits for. */
+/** Summarises a cluster in a few lines: its owner, wave, plan, run, window and holds, and what it is waiting for. */
 public final class ClusterOverview {
 
     private final ConvoyClient convoy;

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Function;
 
 /**
- * A column of a table.
+ * A column of a table in the command line's output.
  *
- * @param wide shown only where there is room for everything ({@code -o wide} and {@code -o csv})
+ * @param extractor computes a cell's text from an item
+ * @param wide whether the column is shown only with {@code -o wide} and {@code -o csv}
  */
 public record Column(String title, Function<JsonNode, String> value, boolean wide) {
 
-    /** The text at a JSON pointer. */
+    /** Creates a column that shows the text at a JSON pointer. */
     public static Column at(String title, String pointer) {
         return new Column(title, item -> item.at(pointer).asText(""), false);
     }

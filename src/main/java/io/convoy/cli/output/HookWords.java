@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What there is to say of customers' automation; nothing where all is well. */
+/** Formats problems with event subscribers and webhooks. It produces no lines if there are none. */
 public final class HookWords {
 
     private static final String QUESTION = "io.convoy.step.asked";

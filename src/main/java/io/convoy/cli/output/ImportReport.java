@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 
-/** What an import has changed, or would change, as a diff: one line for each cluster and each fact. */
+/** Prints what an import changed, or would change, as a diff with one line for each cluster and each changed fact. */
 public final class ImportReport {
 
     private static final int MOST_LISTED = 100;
@@ -23,7 +23,10 @@ public final class ImportReport {
         this.out = out;
     }
 
-    /** In words for people, whole as JSON or YAML, and otherwise a row for each cluster that is not as it was. */
+    /**
+     * Prints the result in the session's format: a diff for users, the whole result for JSON and YAML, and otherwise
+     * one row for each affected cluster.
+     */
     public static void show(Session session, JsonNode answer) {
         ImportBody result = Answers.read(answer, ImportBody.class);
         if (session.isForPeople()) {

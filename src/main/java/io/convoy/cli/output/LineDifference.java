@@ -4,14 +4,17 @@ import io.convoy.program.form.LineChange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Two texts, line by line: {@code -} and {@code +} before what only one of them has, and what is around it. */
+/**
+ * Computes a line-by-line diff of two texts. Removed lines start with {@code -} and added lines with {@code +},
+ * surrounded by a few lines of context.
+ */
 public final class LineDifference {
 
     private static final int AROUND = 3;
 
     private LineDifference() {}
 
-    /** Empty where they are alike; stretches that are alike are left out with {@code …}. */
+    /** Returns the diff, which is empty if the texts are equal. Omitted runs of equal lines are shown as {@code …}. */
     public static List<String> of(List<String> before, List<String> after) {
         List<String> merged = LineChange.between(before, after, Integer.MAX_VALUE).stream()
                 .map(LineDifference::format)

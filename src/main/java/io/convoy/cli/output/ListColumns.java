@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** The columns of each {@link Listing}; the first one is the name of what is listed. */
+/** The columns of each {@link Listing}. The first column always identifies the listed item. */
 final class ListColumns {
 
     static final List<Column> CLUSTERS = List.of(
@@ -77,7 +77,7 @@ final class ListColumns {
 
     private ListColumns() {}
 
-    /** Nothing rather than a zero where only another number matters. */
+    /** Returns an empty cell for zero, so that other counts stand out. */
     private static String some(JsonNode number) {
         return number.asLong() == 0 ? "" : number.asText();
     }

@@ -3,7 +3,7 @@ package io.convoy.cli.output;
 import java.util.List;
 import java.util.Locale;
 
-/** What can be listed, and where the server has it. */
+/** The kinds of resource that {@code convoy get} can list, each with its API path. */
 public enum Listing {
     CLUSTERS("/clusters"),
     RUNS("/runs"),
@@ -24,7 +24,7 @@ public enum Listing {
         return path;
     }
 
-    /** As people type it. */
+    /** Returns the name as it is typed on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The clusters that a command is about: those that it names, or those that it selects. */
+/** The options that choose the clusters of a command, by name or with a selector. */
 public final class MeantClusters {
 
     private static final int FAILED = 1;
@@ -32,7 +32,7 @@ public final class MeantClusters {
     @Nullable
     String select;
 
-    /** Whether they were named, and not selected. */
+    /** Returns whether the clusters were given only by name, without a selector. */
     public boolean isNamed() {
         return select == null;
     }
@@ -52,16 +52,18 @@ public final class MeantClusters {
     }
 
     /**
-     * What became of one cluster.
+     * The result of a command for one cluster.
      *
-     * @param thing for programs
-     * @param words for people
+     * @param json the result for machine-readable output
+     * @param lines the result for human-readable output
      */
     public record Outcome(int exitCode, JsonNode thing, List<String> words) {}
 
     /**
-     * Does the same with each, whatever becomes of the others. People read of each when it is done, programs get one list in the
-     * end; answers the gravest exit code, of which 1 is the gravest.
+     * Applies the action to each cluster, even if it fails for some. Human-readable output is printed after each
+     * cluster; machine-readable output is printed as one list at the end.
+     *
+     * @return 1 if the action failed for any cluster, otherwise the highest exit code
      */
     public static int each(Session session, List<String> names, List<Column> columns, Function<String, Outcome> act) {
         int worst = 0;

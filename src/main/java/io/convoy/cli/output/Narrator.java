@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what goes on, and says what it waits for whenever nothing has been said for a while. */
+/** Prints progress messages, and repeats the current status whenever nothing has been printed for a few seconds. */
 public final class Narrator implements AutoCloseable {
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(8);
@@ -31,7 +31,7 @@ public final class Narrator implements AutoCloseable {
         return thread;
     }
 
-    /** For whoever draws or prints by himself; what he writes counts as a word. */
+    /** Returns the writer for callers that print directly. Their output also resets the silence timer. */
     public PrintWriter out() {
         return out;
     }
@@ -43,14 +43,14 @@ public final class Narrator implements AutoCloseable {
         }
     }
 
-    /** Says what begins now, and says so again while it lasts. */
+    /** Announces an activity and repeats it, with the elapsed time, for as long as it lasts. */
     public void begin(String what) {
         say(what + " …");
         long since = System.nanoTime();
         goesOn(() -> what + ", since " + DurationWords.of(Duration.ofNanos(System.nanoTime() - since)));
     }
 
-    /** What to say from now on when nothing else is said. */
+    /** Sets the status that is printed from now on when there is no other output. */
     public void goesOn(Supplier<String> what) {
         present = what;
     }
@@ -66,7 +66,7 @@ public final class Narrator implements AutoCloseable {
         clock.shutdownNow();
     }
 
-    /** Notes when something was written last. */
+    /** A writer that records the time of the last output. */
     private final class Listened extends Writer {
 
         private final Writer to;

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Option;
 
-/** How a command shows what it has: {@code -o table|wide|json|yaml|csv|name}. */
+/** The option {@code -o table|wide|json|yaml|csv|name}, and the printing of results in the chosen format. */
 public final class Output {
 
     public enum Form {
@@ -22,7 +22,7 @@ public final class Output {
         CSV,
         NAME;
 
-        /** As people type it. */
+        /** Returns the name as it is typed on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
@@ -40,7 +40,7 @@ public final class Output {
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .build();
 
-    /** Rows of a list answer, one column each; the first column is the row's name. */
+    /** Prints the items of a list response in the chosen format. The first column must hold each item's name. */
     public void list(PrintWriter out, JsonNode items, List<Column> columns) {
         switch (form) {
             case JSON -> out.println(pretty(items));

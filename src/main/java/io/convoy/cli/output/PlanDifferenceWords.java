@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a revision of a plan has changed, line by line. */
+/** Formats the differences between two revisions of a plan, one line for each. */
 public final class PlanDifferenceWords {
 
     private static final Map<String, String> SIGNS = Map.of("ADDED", "+", "REMOVED", "-", "CHANGED", "~");
 
     private PlanDifferenceWords() {}
 
-    /** Empty where nothing differs. */
+    /** Returns the lines, or an empty list if nothing differs. */
     public static List<String> of(PlanDifferenceBody difference) {
         List<String> lines = new ArrayList<>();
         addFields(lines, "~ ", difference.fields());

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A plan's two written forms, side by side. */
+/** Writes a cluster's latest plan to a directory as YAML and as Markdown. */
 public final class PlanFiles {
 
     private PlanFiles() {}

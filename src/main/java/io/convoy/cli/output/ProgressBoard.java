@@ -12,8 +12,9 @@ import java.util.OptionalDouble;
 import java.util.Set;
 
 /**
- * Draws runs: a line for every step that has ended, and below them, drawn over again each time, the present step with a bar
- * for each of its nodes. Where no person looks on, it only adds lines.
+ * Prints the progress of runs: one permanent line for each finished step, followed by the current step with a progress
+ * bar for each node. The current step is redrawn on every update, and is omitted if the output is not an interactive
+ * terminal.
  */
 public final class ProgressBoard {
 
@@ -59,7 +60,7 @@ public final class ProgressBoard {
         }
     }
 
-    /** Prints what the operator has to do once and in full, also into a pipe. */
+    /** Prints each instruction for the operator once and untruncated, even if the output is a pipe. */
     private void printRequest(RunSummary run, StepView step) {
         step.progress().ifPresent(progress -> progress.request().ifPresent(request -> {
             List<String> lines = new ArrayList<>(request.instructions());
@@ -87,7 +88,7 @@ public final class ProgressBoard {
         drawn += lines.size();
     }
 
-    /** Moves the cursor back over what was drawn last. */
+    /** Moves the cursor up and clears the lines that were drawn for the current step. */
     private void erase() {
         if (drawn > 0) {
             out.print("\u001b[" + drawn + "A\u001b[J");

@@ -8,7 +8,7 @@ import io.convoy.cli.client.Patience;
 import java.time.Duration;
 import java.util.List;
 
-/** Shows a run while it goes on, until it ends or stands. */
+/** Displays a run's progress until the run ends, is paused or needs attention. */
 public final class RunFollower {
 
     private static final Duration EVERY = Duration.ofMillis(500);

@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What every command has that asks a server: which server, and how it shows what that answers. */
+/**
+ * The picocli mixin of all commands that call a server. It selects the server and prints responses in the requested
+ * output format.
+ */
 public final class Session {
 
     @Option(
@@ -58,12 +61,12 @@ public final class Session {
         return command.commandLine().getErr();
     }
 
-    /** Whether a person reads, and not a program. */
+    /** Returns whether the output format is a table for reading, as opposed to a format for programs. */
     public boolean isForPeople() {
         return output.form == Output.Form.TABLE || output.form == Output.Form.WIDE;
     }
 
-    /** Whether a program reads all of it, and not columns. */
+    /** Returns whether the output format prints the whole response instead of selected columns. */
     boolean isForTrees() {
         return output.form == Output.Form.JSON || output.form == Output.Form.YAML;
     }
@@ -72,7 +75,9 @@ public final class Session {
         output.list(out(), items, columns);
     }
 
-    /** Lines for people; programs have read all of it already. */
+    /**
+     * Prints lines in the human-readable formats only. Machine-readable output already contains the same information.
+     */
     public void say(List<String> lines) {
         if (isForPeople()) {
             lines.forEach(out()::println);
@@ -80,7 +85,7 @@ public final class Session {
         }
     }
 
-    /** Something was done to a thing of which the server has nothing more to say. */
+    /** Prints the result of an action for which the server returns no response body. */
     public void did(String name, String act, String words) {
         show(
                 JsonNodeFactory.instance.objectNode().put("name", name).put("done", act),
@@ -88,12 +93,14 @@ public final class Session {
                 List.of(words));
     }
 
-    /** Refuses how the command was written: its usage is shown, and its exit code is 2. */
+    /** Returns the exception for an invalid command line. Throwing it prints the usage and exits with code 2. */
     public ParameterException misused(String message) {
         return new ParameterException(command.commandLine(), message);
     }
 
-    /** One thing that was asked for or done: in words for people, with its columns for programs. */
+    /**
+     * Prints a single result: the messages in a human-readable format, otherwise the whole JSON or the given columns.
+     */
     public void show(JsonNode thing, List<Column> columns, List<String> words) {
         if (isForPeople()) {
             say(words);

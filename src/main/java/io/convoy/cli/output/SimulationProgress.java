@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A bar that grows while programs are simulated, where a person looks on. */
+/** The progress bar for a batch of program simulations. It is drawn only on an interactive terminal. */
 public final class SimulationProgress {
 
     private static final int STEPS = 50;

@@ -16,7 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** What a simulation prints. */
+/** Prints the results of a program simulation as tables. */
 public final class SimulationReport {
 
     private static final DateTimeFormatter DAY =
@@ -97,7 +97,7 @@ public final class SimulationReport {
             return;
         }
         out.printf("%d clusters never end:%n", expected.left().size());
-        Table table = new Table(List.of("cluster", "kept by"));
+        Table table = new Table(List.of("cluster", "blocked by"));
         expected.left().entrySet().stream()
                 .limit(MOST_LEFT)
                 .forEach(one -> table.row(List.of(one.getKey(), one.getValue())));

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Text in columns, made to fit a width: the widest column wraps, at spaces, when there is not enough room. */
+/** A plain-text table that fits a given width. If the table is too wide, the widest columns wrap at spaces. */
 public final class Table {
 
     private static final int GAP = 2;
@@ -29,7 +29,7 @@ public final class Table {
         return rows.stream().flatMap(row -> lines(row, widths)).collect(Collectors.joining());
     }
 
-    /** The lines of a row; where a cell wraps, the others stay on the first one. */
+    /** Renders a row as one or more lines. Cells that do not wrap stay on the first line. */
     private static Stream<String> lines(List<String> row, int[] widths) {
         List<List<String>> cells = new ArrayList<>();
         for (int i = 0; i < widths.length; i++) {

@@ -1,6 +1,6 @@
 package io.convoy.cli.output;
 
-/** The terminal that the output goes to. */
+/** Reports the properties of the terminal that receives the output. */
 public final class Terminal {
 
     private static final int USUAL_WIDTH = 100;
@@ -12,7 +12,10 @@ public final class Terminal {
         return columns != null && columns.matches("\\d{2,4}") ? Integer.parseInt(columns) : USUAL_WIDTH;
     }
 
-    /** Whether a person looks on, so that lines may be drawn over; the launcher asks the shell, which knows. */
+    /**
+     * Returns whether the output is an interactive terminal on which lines can be redrawn. The launcher script detects
+     * this and sets {@code CONVOY_TTY}.
+     */
     static boolean isInteractive() {
         return "1".equals(System.getenv("CONVOY_TTY")) && !"dumb".equals(System.getenv("TERM"));
     }

@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Instants as people read them, always with their zone. */
+/** Formats the API's timestamps for display, always with their time zone. */
 public final class Times {
 
     private static final DateTimeFormatter MINUTE =
@@ -17,7 +17,7 @@ public final class Times {
 
     private Times() {}
 
-    /** To the minute; empty where there is none. */
+    /** Formats a timestamp with minute precision, or returns an empty string if it is missing. */
     public static String minute(JsonNode instant) {
         return text(instant, MINUTE::format);
     }
@@ -26,7 +26,7 @@ public final class Times {
         return MINUTE.format(instant);
     }
 
-    /** To the second; empty where there is none. */
+    /** Formats a timestamp with second precision, or returns an empty string if it is missing. */
     public static String second(JsonNode instant) {
         return text(instant, DurationWords::moment);
     }

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** Shows a list once, or goes on with what changes in it. */
+/**
+ * The {@code --watch} option. It prints a list once and, if the option is set, keeps printing the items that change.
+ */
 public final class Watching {
 
     private static final Duration EVERY = Duration.ofSeconds(2);

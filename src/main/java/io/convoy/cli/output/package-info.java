@@ -1,4 +1,4 @@
-/** What a person sees in a terminal. Its door is {@link Output}. */
+/** Formats the output of the command line. Start with {@link OutputOptions}. */
 @NullMarked
 package io.convoy.cli.output;
 

@@ -17,7 +17,7 @@ final class OrderFiles {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** The API adds these to an order; a provisioning program does not get them. */
+    /** The fields that the API adds to an order. They are removed because a provisioner does not receive them. */
     private static final List<String> PLAN_FIELDS = List.of("planRevision", "blocked", "step", "action");
 
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
@@ -25,7 +25,7 @@ final class OrderFiles {
 
     private OrderFiles() {}
 
-    /** Returns the files that were written. Existing files of the same names are replaced. */
+    /** Writes the files for all orders and returns their paths. Existing files with the same names are replaced. */
     static List<Path> write(JsonNode orders, Path directory) throws IOException {
         Map<Path, String> files = new LinkedHashMap<>();
         ObjectNode groups = JSON.objectNode();
@@ -66,7 +66,10 @@ final class OrderFiles {
         return variables.set("convoy_order", protectFromTemplating(order));
     }
 
-    /** Ansible evaluates every text that looks like a template, unless it is marked. */
+    /**
+     * Marks strings that contain Jinja delimiters as unsafe, because Ansible would otherwise evaluate them as
+     * templates.
+     */
     private static JsonNode protectFromTemplating(JsonNode value) {
         if (value.isObject()) {
             ObjectNode copy = JSON.objectNode();
@@ -81,7 +84,10 @@ final class OrderFiles {
         return JINJA.matcher(value.asText()).find() ? JSON.objectNode().set("__ansible_unsafe", value) : value;
     }
 
-    /** Names come from the server, which must not choose places outside the directory. */
+    /**
+     * Resolves a plain file name within a folder. The name comes from the server, so it must not be able to point
+     * outside the folder.
+     */
     private static Path resolve(Path folder, String name) throws IOException {
         if (!FILE_NAME.matcher(name).matches()) {
             throw new IOException("'" + name + "' is not a plain file name");

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Commands about provisioning programs. */
+/** The {@code provisioner} command, which groups the subcommands for provisioner programs. */
 @Command(
         name = "provisioner",
         description = "Test a program that starts and deletes nodes.",
@@ -25,7 +25,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class ProvisionerCommand {
 
-    /** Runs in this process, so that a program can be tested before the server is restarted with it. */
+    /**
+     * Tests a provisioner against the protocol. The test runs in this process, so it does not require a server that is
+     * configured with the provisioner.
+     */
     @Command(
             name = "check",
             description = "Test a provisioner against the protocol.",

@@ -1,4 +1,4 @@
-/** Commands that write orders as files, and that test provisioning programs. Begin with {@code OrdersCommand}. */
+/** Commands that write orders as files and test provisioner programs. Start with {@code OrdersCommand}. */
 @NullMarked
 package io.convoy.cli.provisioning;
 

@@ -15,9 +15,9 @@ public record ConvoyHome(Path directory) {
     }
 
     /**
-     * Makes it, for its owner only.
+     * Creates the directory if necessary and restricts it to its owner.
      *
-     * @throws IllegalStateException where it is somebody else's, or others can write to it
+     * @throws IllegalStateException if another user owns the directory or can write to it
      */
     public ConvoyHome made() {
         try {
@@ -32,12 +32,15 @@ public record ConvoyHome(Path directory) {
         return directory.resolve("postgresql");
     }
 
-    /** The programs of the PostgreSQL that Convoy brings along. */
+    /** Returns the directory for the binaries of the bundled PostgreSQL. */
     Path postgresPrograms() {
         return directory.resolve("postgresql-binaries");
     }
 
-    /** How its administrator gets in, in the form that {@code psql} reads; new at every start. */
+    /**
+     * Returns the file with the PostgreSQL superuser's password, in the {@code .pgpass} format. The password changes at
+     * every start.
+     */
     Path postgresPassword() {
         return directory.resolve("postgresql.pgpass");
     }

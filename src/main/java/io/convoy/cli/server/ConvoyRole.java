@@ -4,7 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** The role as which Convoy works: it owns its database and can do nothing outside it, neither to files nor to programs. */
+/**
+ * The PostgreSQL role that Convoy uses. It owns Convoy's database and has no other privileges, so it can neither access
+ * files nor run programs.
+ */
 final class ConvoyRole {
 
     static final String NAME = "convoy";
@@ -21,7 +24,10 @@ final class ConvoyRole {
     private static final String LIMIT =
             "alter role convoy login nosuperuser nocreatedb nocreaterole noreplication nobypassrls password '%s'";
 
-    /** In homes of earlier versions Convoy was the superuser, and everything is the superuser's. */
+    /**
+     * Transfers all objects to the role. Earlier versions connected as the superuser, which still owns the objects that
+     * they created.
+     */
     private static final String HAND_OVER = """
             do $$
             declare thing record;
@@ -48,7 +54,7 @@ final class ConvoyRole {
 
     private ConvoyRole() {}
 
-    /** Makes the role with a new password, or gives the one that is there a new one, and all that Convoy has stored. */
+    /** Creates the role if it is missing, gives it a new password, and makes it the owner of all of Convoy's data. */
     static PostgresLogin prepare(Connection administrator) throws SQLException {
         PostgresLogin convoy = PostgresLogin.withNewPassword(NAME);
         try (Statement statement = administrator.createStatement()) {

@@ -12,12 +12,14 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Not ready on a disk so full that nothing can be recorded soon, even while no run has noticed. */
+/**
+ * Reports the server as not ready when the disk of {@code CONVOY_HOME} is almost full, even if no write has failed yet.
+ */
 @Readiness
 @Singleton
 class DiskHealth implements HealthCheck {
 
-    /** A few segments of PostgreSQL's write-ahead log. */
+    /** The free space required for readiness: enough for a few segments of PostgreSQL's write-ahead log. */
     static final ByteSize LEAST_FREE = ByteSize.parse("64MiB");
 
     private final Path home;

@@ -8,7 +8,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps two servers from sharing one {@code CONVOY_HOME}; the system gives it back when the process dies, however it dies. */
+/**
+ * A file lock that prevents two servers from sharing one {@code CONVOY_HOME}. The operating system releases it when the
+ * process ends, even after a crash.
+ */
 public final class HomeLock implements AutoCloseable {
 
     private final FileChannel file;

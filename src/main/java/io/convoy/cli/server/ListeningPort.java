@@ -7,7 +7,10 @@ import java.net.ServerSocket;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where the server will listen, found out before anything begins: it opens the port last, when runs are already being looked at. */
+/**
+ * The host and port on which the server will listen. They are checked before startup, because Quarkus opens the port
+ * last, when runs are already being polled.
+ */
 public record ListeningPort(String host, int port) {
 
     private static final String USUAL_HOST = "127.0.0.1";
@@ -32,7 +35,11 @@ public record ListeningPort(String host, int port) {
                 .or(() -> Optional.ofNullable(environment.get(variable)));
     }
 
-    /** Throws {@link IllegalStateException} where somebody else listens there. */
+    /**
+     * Checks that the port can be bound.
+     *
+     * @throws IllegalStateException if it cannot, for example because another process listens on it
+     */
     public void checkFree() {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);

@@ -12,11 +12,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 
 /**
- * The PostgreSQL that a server brings along when no other is configured: under {@code CONVOY_HOME}, on loopback, durable.
+ * The PostgreSQL server that Convoy runs when no external database is configured. It stores its data durably under
+ * {@code CONVOY_HOME} and listens on loopback only.
  *
- * <p>It outlives a {@code kill -9} of Convoy; the next start finds it by its own {@code postmaster.pid} and takes it over. Where
- * PostgreSQL itself dies, it is started again. Other users of the machine do not get in: it has no socket file, and its passwords
- * are new at every start of Convoy.
+ * <p>PostgreSQL survives a {@code kill -9} of Convoy; the next start finds it through {@code postmaster.pid} and
+ * replaces it. If PostgreSQL itself dies, it is restarted. Other users of the machine cannot connect, because there is
+ * no Unix socket and the passwords change at every start of Convoy.
  */
 public final class OwnPostgres implements AutoCloseable {
 
@@ -66,7 +67,7 @@ public final class OwnPostgres implements AutoCloseable {
         return server.jdbcUrl();
     }
 
-    /** As whom Convoy works. */
+    /** Returns the credentials with which Convoy connects. */
     public PostgresLogin convoy() {
         return convoy;
     }

@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes a data directory before PostgreSQL listens on it: whoever connects needs a password, and the old ones are void.
+ * Secures a data directory before PostgreSQL starts listening: every connection needs a password, and the superuser's
+ * old password is replaced.
  *
- * <p>PostgreSQL's single-user mode sets the administrator's password, for it asks nobody for one. So homes of earlier versions,
- * which trusted everybody on the machine, need no opened door to be closed.
+ * <p>The password is set in single-user mode, which needs no authentication. Data directories of earlier versions,
+ * which trusted every local user, are therefore secured without ever listening unprotected.
  */
 final class PostgresGate {
 
@@ -22,7 +23,9 @@ final class PostgresGate {
             host all all 127.0.0.1/32 scram-sha-256
             """;
 
-    /** It recovers first, where a power cut has ended the last PostgreSQL. */
+    /**
+     * The timeout for single-user mode. It is long because PostgreSQL first runs crash recovery after a power failure.
+     */
     private static final int LONGEST_SECONDS = 300;
 
     private final PostgresPrograms programs;
@@ -53,7 +56,7 @@ final class PostgresGate {
                 data.toString(),
                 "-c",
                 "password_encryption=scram-sha-256",
-                // A statement that fails is not repeated in the log, for the password is in it.
+                // Do not log a failed statement, because it contains the password.
                 "-c",
                 "log_min_error_statement=panic",
                 "postgres");

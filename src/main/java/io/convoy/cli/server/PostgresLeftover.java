@@ -9,20 +9,23 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A PostgreSQL that a killed Convoy left running on the data directory; it is asked to stop, so that a new one can start. */
+/** Finds and stops the PostgreSQL process of a data directory, such as one that a killed Convoy left running. */
 public final class PostgresLeftover {
 
     private static final long LONGEST_STOP_SECONDS = 30;
 
     private PostgresLeftover() {}
 
-    /** Ends the postmaster that the directory's own pid file names, if it still runs and is one. */
+    /**
+     * Stops the process named in the directory's {@code postmaster.pid}, if it is still running and is a PostgreSQL
+     * process.
+     */
     public static void endIn(Path data) throws IOException {
         Optional<ProcessHandle> postmaster = runningIn(data);
         if (postmaster.isEmpty()) {
             return;
         }
-        // SIGTERM: no new connections, and it waits for the present ones, of which a killed Convoy has none left.
+        // On SIGTERM, PostgreSQL refuses new connections and waits for open ones. A killed Convoy has none left.
         postmaster.get().destroy();
         try {
             postmaster.get().onExit().get(LONGEST_STOP_SECONDS, TimeUnit.SECONDS);
@@ -38,14 +41,14 @@ public final class PostgresLeftover {
         }
     }
 
-    /** The postmaster that the directory's own pid file names. */
+    /** Returns the running PostgreSQL process that the directory's {@code postmaster.pid} names, if any. */
     static Optional<ProcessHandle> runningIn(Path data) throws IOException {
         Path pidFile = data.resolve("postmaster.pid");
         if (!Files.exists(pidFile)) {
             return Optional.empty();
         }
         List<String> lines = Files.readAllLines(pidFile);
-        // Line 1 is the pid, line 2 the data directory: a pid that was given to somebody else since is not ours to end.
+        // Line 1 is the pid and line 2 the data directory. The pid may have been reused by an unrelated process.
         if (lines.size() < 2 || !isSameDirectory(Path.of(lines.get(1)), data)) {
             return Optional.empty();
         }

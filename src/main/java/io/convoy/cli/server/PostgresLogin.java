@@ -3,10 +3,13 @@ package io.convoy.cli.server;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** A role of Convoy's own PostgreSQL with a password that nobody has chosen. */
+/** The credentials of a role in the bundled PostgreSQL, with a randomly generated password. */
 public record PostgresLogin(String user, String password) {
 
-    /** PostgreSQL's first role and superuser: starts it, and lends Convoy nothing but its database. */
+    /**
+     * The name of PostgreSQL's initial superuser. Convoy uses it only to start PostgreSQL and to set up its own
+     * restricted role.
+     */
     static final String ADMINISTRATOR = "postgres";
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -15,11 +18,11 @@ public record PostgresLogin(String user, String password) {
     static PostgresLogin withNewPassword(String user) {
         byte[] password = new byte[BYTES];
         RANDOM.nextBytes(password);
-        // Letters, digits, - and _: nothing that SQL or a pgpass file would have quoted.
+        // URL-safe Base64 has only letters, digits, - and _, which need no quoting in SQL or in a pgpass file.
         return new PostgresLogin(user, Base64.getUrlEncoder().withoutPadding().encodeToString(password));
     }
 
-    /** For {@code PGPASSFILE}. */
+    /** Returns these credentials as a line for the file that {@code PGPASSFILE} names. */
     String passwordLine() {
         return "*:*:*:" + user + ":" + password + "\n";
     }

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** Starts PostgreSQL again when it has died, until it is closed: those who are connected find it where it was. */
+/**
+ * Restarts PostgreSQL whenever it dies, until the supervisor is closed. The port stays the same, so clients can
+ * reconnect.
+ */
 final class PostgresSupervisor {
 
     private static final Logger LOG = Logger.getLogger(PostgresSupervisor.class);
@@ -44,12 +47,12 @@ final class PostgresSupervisor {
         }
     }
 
-    /** Whether there is one to watch; a start that fails is tried again. */
+    /** Restarts PostgreSQL, retrying until it starts. Returns false if the supervisor was closed instead. */
     private synchronized boolean startAgain() throws InterruptedException {
         while (!closed) {
             LOG.warn("PostgreSQL stopped unexpectedly; Convoy starts it again");
             try {
-                // It is not there any more, but the library's lock on the directory is.
+                // The process is gone, but the library still holds its lock on the data directory.
                 postgres.close();
                 postgres = launch.start();
                 LOG.info("PostgreSQL is running again");

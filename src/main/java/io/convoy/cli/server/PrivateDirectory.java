@@ -8,14 +8,17 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** A directory that only the user of this process can enter; one into which others can have put something is refused. */
+/**
+ * Creates directories that only the current user can access. An existing directory that another user owns or can write
+ * to is rejected.
+ */
 final class PrivateDirectory {
 
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     private PrivateDirectory() {}
 
-    /** Makes it where it is missing, and closes one that others could read until now. */
+    /** Creates the directory if it is missing, and removes all permissions of other users. */
     static void make(Path directory) throws IOException {
         FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(OWNER_ONLY);
         if (!Files.isDirectory(directory)) {
@@ -31,7 +34,7 @@ final class PrivateDirectory {
     }
 
     private static void refuseForeign(Path directory) throws IOException {
-        // Whose process this is says nothing as reliably as whose a new file becomes.
+        // The owner of a newly created file is the most reliable way to identify this process's user.
         Path mine = Files.createTempFile("convoy", "");
         try {
             if (!Files.getOwner(directory).equals(Files.getOwner(mine))) {

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Asks a server whether it is ready: the health check of a container whose image has nothing but Java. It has a {@code main} of its
- * own, because a command would load Quarkus each time.
+ * Checks whether a server is ready. This is the health check for container images that contain only Java. It has its
+ * own {@code main} method because a CLI command would load Quarkus on every check.
  */
 public final class ReadinessProbe {
 
@@ -18,7 +18,7 @@ public final class ReadinessProbe {
 
     private ReadinessProbe() {}
 
-    /** With the address of a server, or without for the one in the same container. */
+    /** Checks the server whose URL is the first argument or, without arguments, the server in the same container. */
     public static void main(String... arguments) {
         System.exit(ask(server(System.getenv(), arguments), System.out));
     }
@@ -30,7 +30,7 @@ public final class ReadinessProbe {
                         : "http://127.0.0.1:" + ListeningPort.of(environment).port());
     }
 
-    /** The exit code; what the server says of its state is printed. */
+    /** Prints the server's readiness response and returns the exit code: 0 if the server is ready, otherwise 1. */
     static int ask(URI server, PrintStream out) {
         try {
             HttpURLConnection connection = (HttpURLConnection)

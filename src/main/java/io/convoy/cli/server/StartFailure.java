@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Why the server did not start, and what to do, in one line. */
+/** Turns a startup failure into one line that says why the server did not start and what to do. */
 public final class StartFailure {
 
     private StartFailure() {}
@@ -22,13 +22,16 @@ public final class StartFailure {
                         .orElseGet(() -> firstLine(causes.get(0)));
     }
 
-    /** Whatever has no message for people, somebody has to see where it came from. */
+    /**
+     * Returns whether the failure has a message written for the operator. If it has none, the caller should print the
+     * stack trace.
+     */
     public static boolean isExplained(Throwable failure) {
         List<Throwable> causes = causes(failure);
         return database(causes).isPresent() || explained(causes).isPresent();
     }
 
-    /** The innermost first. */
+    /** Returns the failure and its causes, innermost first. */
     private static List<Throwable> causes(Throwable failure) {
         List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = failure; cause != null && !causes.contains(cause); cause = cause.getCause()) {
@@ -42,7 +45,7 @@ public final class StartFailure {
         return causes.stream().filter(SQLException.class::isInstance).findFirst();
     }
 
-    /** Convoy's own checks throw these, with a message for people. */
+    /** Returns the innermost exception of a type that Convoy's own checks throw with a message for the operator. */
     private static Optional<Throwable> explained(List<Throwable> causes) {
         return causes.stream()
                 .filter(cause -> cause instanceof IllegalStateException

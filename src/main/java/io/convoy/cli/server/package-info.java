@@ -1,5 +1,6 @@
 /**
- * Starts a server in this process, with a PostgreSQL of its own. Its doors are {@link ConvoyHome} and {@link HomeLock}.
+ * Supports starting a server in this process, with a bundled PostgreSQL. Start with {@link ConvoyHome} and {@link
+ * HomeLock}.
  */
 @NullMarked
 package io.convoy.cli.server;

@@ -7,13 +7,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What becomes of an approval once it is given. */
+/** The {@code approval} command, which withdraws the approval of a plan. */
 @Command(name = "approval", description = "Withdraw the approval of a plan.", mixinStandardHelpOptions = true)
 final class ApprovalCommand {
 
     @Command(
             name = "withdraw",
-            description = "Withdraw an approval: the cluster will not start. A move in progress continues.",
+            description = "Withdraw an approval: the cluster will not start. A migration in progress continues.",
             mixinStandardHelpOptions = true)
     int withdraw(
             @Parameters(paramLabel = "CLUSTER") String cluster,

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes calendars into the program, lists them, takes them out. */
+/** The {@code calendar} command, which lists, imports and removes the program's calendars. */
 @Command(
         name = "calendar",
         description = "List, import or remove the calendars of the program.",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What people say of a cluster: each method is a command of its own. */
+/** The {@code skip} and {@code retry} commands. Each method is a top-level command. */
 @Command(name = "choice")
 final class ChoiceCommands {
 

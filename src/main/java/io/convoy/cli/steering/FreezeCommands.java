@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Sets and lifts an operator's schema freeze: each method is a command of its own. */
+/** The commands that set and lift an operator's schema freeze. Each method is a top-level command. */
 @Command(name = "freezes")
 final class FreezeCommands {
 

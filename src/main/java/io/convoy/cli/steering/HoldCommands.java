@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Keeps clusters still, and lets them go: each method is a command of its own. */
+/** The commands that put clusters on hold and release them. Each method is a top-level command. */
 @Command(name = "holds")
 final class HoldCommands {
 
@@ -80,7 +80,7 @@ final class HoldCommands {
         return "/holds/" + UrlText.of(named(scope));
     }
 
-    /** A name alone is a cluster's. */
+    /** Adds the prefix {@code cluster:} to a scope that is only a name. */
     private static String named(String scope) {
         return scope.contains(":") || scope.equalsIgnoreCase("program") ? scope : "cluster:" + scope;
     }

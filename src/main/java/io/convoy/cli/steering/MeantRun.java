@@ -14,7 +14,7 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The run that a command is about, and whether the command waits for what becomes of it. */
+/** The picocli mixin that selects the run for a command and provides the {@code --wait} option. */
 final class MeantRun {
 
     static final List<Column> COLUMNS = List.of(
@@ -34,9 +34,9 @@ final class MeantRun {
     }
 
     /**
-     * Has the server do something with the run.
+     * Asks the server to perform an action on the run, and returns the exit code.
      *
-     * @param end the state in which it is well when somebody waits for it
+     * @param expectedState the final state for which {@code --wait} exits with 0
      */
     int ask(Session session, String act, String words, String end) {
         ConvoyClient convoy = session.convoy();
@@ -45,7 +45,7 @@ final class MeantRun {
         return told(session, answer, words, end);
     }
 
-    /** Says what was asked for, or follows the run to its end. */
+    /** Prints the message or, with {@code --wait}, follows the run until it stops. Returns the exit code. */
     int told(Session session, JsonNode answer, String words, String end) {
         RunSummary summary = Answers.read(answer, RunSummary.class);
         String cluster = summary.cluster();

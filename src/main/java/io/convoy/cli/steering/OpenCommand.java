@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Leads from the terminal to the console. */
+/** The {@code open} command, which opens a page of the web console. */
 @Command(
         name = "open",
         description = "Open the console, or its page of a cluster, plan or run, and print the address.",
@@ -25,7 +25,7 @@ final class OpenCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "CLUSTER|CLUSTER/REVISION|RUN",
             arity = "0..1",
-            description = "What to show (default: what needs somebody). orders/3 is the third plan of orders,"
+            description = "What to show (default: what needs attention). orders/3 is the third plan of orders,"
                     + " orders/latest its newest.")
     @Nullable
     String what;
@@ -42,7 +42,10 @@ final class OpenCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Asks first whether there is such a thing: a terminal tells that sooner than a browser. */
+    /**
+     * Returns the path of the console page. It first fetches the resource from the API, so that a wrong name is
+     * reported in the terminal instead of the browser.
+     */
     private String path() {
         if (what == null) {
             return "/ui";
@@ -59,7 +62,7 @@ final class OpenCommand implements Callable<Integer> {
         return "/clusters/" + UrlText.of(what.replaceFirst("/", "/plans/"));
     }
 
-    /** Where there is a desktop; elsewhere the address that was printed has to do. */
+    /** Opens the address in a browser if a desktop is available. Otherwise the operator uses the printed address. */
     private static void show(URI address, Map<String, String> environment) {
         boolean mac = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("mac");
         if (!mac && !environment.containsKey("DISPLAY") && !environment.containsKey("WAYLAND_DISPLAY")) {
@@ -71,7 +74,7 @@ final class OpenCommand implements Callable<Integer> {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException e) {
-            // There is no such program: the address is there to be copied.
+            // No opener is installed. The operator can copy the printed address.
             return;
         }
     }

@@ -15,7 +15,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The ways out of a run that is stuck; each method is a command of its own. */
+/**
+ * The commands for a run that is stuck: {@code override}, {@code waive} and {@code abandon}. Each method is a top-level
+ * command.
+ */
 @Command(name = "ways-out")
 final class OverrideCommands {
 
@@ -88,7 +91,7 @@ final class OverrideCommands {
         return convoy.post("/runs/" + run.find(convoy).summary().id() + "/" + action, body);
     }
 
-    /** The state for which {@code --wait} exits with 0. */
+    /** Returns the final state for which {@code --wait} exits with 0. */
     private static String findEnd(JsonNode answer) {
         RunDetail run = Answers.read(answer, RunDetail.class);
         boolean isRollingBack = run.summary().state().equals("ROLLING_BACK")

@@ -15,13 +15,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What people say of a run: each method is a command of its own. */
+/** The commands that pause, resume and roll back a run, and answer its gates. Each method is a top-level command. */
 @Command(name = "run")
 final class RunCommands {
 
     private static final String NO_RETURN = "point-of-no-return";
 
-    /** The kinds of steps that people answer. */
+    /** The kinds of step that wait for an operator's answer. */
     private static final Set<String> ASKING = Set.of("gate", NO_RETURN, "await-writes", "leave-clients");
 
     @Command(
@@ -48,7 +48,7 @@ final class RunCommands {
     @Command(
             name = "answer",
             description = {
-                "Answer yes to a step that waits for a person.",
+                "Answer yes to a step that waits for an operator.",
                 "If no rollback is possible afterwards, you must name the step."
             },
             mixinStandardHelpOptions = true)
@@ -86,7 +86,7 @@ final class RunCommands {
         return step.id();
     }
 
-    /** Gates that are still to come can be answered in advance. */
+    /** Returns a message that lists the pending gates, which can be answered in advance. */
     private static String later(RunDetail run) {
         String steps = run.steps().stream()
                 .filter(step -> ASKING.contains(step.kind()) && step.status().equals("PENDING"))

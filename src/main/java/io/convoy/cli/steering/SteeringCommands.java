@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** The commands of this room. */
+/** Registers the commands of this package. */
 public final class SteeringCommands {
 
     private SteeringCommands() {}
 
-    /** Adds each of them to {@code convoy}; the methods among them are static, since {@code convoy} becomes their parent. */
+    /**
+     * Adds all commands to the root command. Commands that are declared as methods must be static, because the root
+     * command becomes their parent.
+     */
     public static void addTo(CommandLine convoy) {
         List.of(new TodayCommand(), new OpenCommand(), new WaveCommand(), new ApprovalCommand(), new CalendarCommand())
                 .forEach(convoy::addSubcommand);

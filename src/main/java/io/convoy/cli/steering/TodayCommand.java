@@ -13,10 +13,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Says what needs somebody now: the console's first page. */
+/** The {@code today} command, which lists the open action items, like the console's start page. */
 @Command(
         name = "today",
-        description = "Show what needs somebody now, what holds up most clusters first.",
+        description = "Show what needs attention now, starting with what blocks the most clusters.",
         mixinStandardHelpOptions = true)
 final class TodayCommand implements Callable<Integer> {
 
@@ -46,7 +46,7 @@ final class TodayCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Instructions stand below the table, where no column wraps them. */
+    /** Formats an item's instructions for printing below the table, where columns do not wrap them. */
     private static List<String> instructions(AgendaBody.Item item) {
         List<String> lines = new ArrayList<>();
         item.instructions().forEach(instruction -> lines.add("  - " + instruction));

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Locale;
 
-/** The end of something as people write it: a time with its zone, or so long from now. */
+/** Parses the {@code --until} option: either a timestamp with a zone offset, or a duration from now. */
 final class Until {
 
     private Until() {}

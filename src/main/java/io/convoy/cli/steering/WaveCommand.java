@@ -27,7 +27,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists the waves or the clusters of one, and has a wave start, pause, resume or abort. */
+/**
+ * The {@code wave} command. It lists the waves or one wave's clusters, and starts, pauses, resumes or aborts a wave.
+ */
 @Command(
         name = "wave",
         description = "List the waves, or the clusters of one; start, pause, resume or abort a wave.",
@@ -41,7 +43,7 @@ final class WaveCommand implements Callable<Integer> {
         RESUME,
         ABORT;
 
-        /** As people type it. */
+        /** Returns the action as it is typed on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
@@ -64,7 +66,7 @@ final class WaveCommand implements Callable<Integer> {
 
     @Option(
             names = "--wait",
-            description = "Wait until all of its clusters have ended, or those that are left need a person.")
+            description = "Wait until all of its clusters have ended, or the remaining ones need an operator.")
     boolean wait;
 
     @Mixin

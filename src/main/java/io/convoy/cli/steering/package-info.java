@@ -1,4 +1,7 @@
-/** What people say while clusters move: waves, holds, runs, gates, calendars. Its door is {@link SteeringCommands}. */
+/**
+ * The commands with which operators control migrations: waves, holds, runs, gates and calendars. Start with {@link
+ * SteeringCommands}.
+ */
 @NullMarked
 package io.convoy.cli.steering;
 

@@ -8,24 +8,24 @@ import java.sql.Statement;
 import java.util.List;
 
 /**
- * A disk on which the tables of a PostgreSQL that Convoy writes most cannot grow while it is full, or on which not even the log of
- * transactions has its place: the system refuses to make a file larger than a limit, which those tables have reached before.
+ * Simulates a full disk for a PostgreSQL server by limiting the size of its files. The tables that Convoy writes most
+ * are first grown to that limit, so that they cannot grow further. A lower limit also blocks the write-ahead log.
  */
 final class FullDisk implements AutoCloseable {
 
-    /** As large as a segment of the log of transactions, which thus goes on being written. */
+    /** The limit equals the size of a write-ahead log segment, so that the log can still be written. */
     private static final String LARGEST_TABLE = Integer.toString(16 * 1024 * 1024);
 
     private static final String NEXT_TO_NOTHING = Integer.toString(64 * 1024);
 
-    /** A page takes no second row, so that each new one needs a new page. */
+    /** These statements leave space for only one row per page, so that each new row needs a new page. */
     private static final List<String> SPACIOUS = List.of(
             "alter table step_attempt set (fillfactor = 10, autovacuum_enabled = off)",
             "alter table audit_entry set (fillfactor = 10, autovacuum_enabled = off)",
             "alter table step_attempt add column if not exists padding text default repeat('x', 900)",
             "alter table audit_entry add column if not exists padding text default repeat('x', 900)");
 
-    /** More rows than there are pages in the largest table. */
+    /** These statements insert more rows than a table at the size limit has pages. */
     private static final List<String> ROWS = List.of("""
             insert into step_attempt (run, step, direction, number, epoch, started_at, notes)
             select gen_random_uuid(), 'full', 'FORWARD', number, 0, now(), '[]' from generate_series(1, 2100) number
@@ -44,7 +44,7 @@ final class FullDisk implements AutoCloseable {
                 statement.execute(sql);
             }
             statement.execute("set session_replication_role to replica");
-            // Nothing of it is ever seen, but the room that it took is not given back.
+            // The rows are rolled back and never visible, but the space that they took stays allocated.
             connection.setAutoCommit(false);
             for (String sql : ROWS) {
                 statement.execute(sql);
@@ -57,7 +57,7 @@ final class FullDisk implements AutoCloseable {
         limit(LARGEST_TABLE);
     }
 
-    /** PostgreSQL dies of it, and starts again in vain, or no more. */
+    /** Also blocks the write-ahead log. PostgreSQL then crashes, and either fails to recover or stays down. */
     void fillWithLog() throws IOException {
         limit(NEXT_TO_NOTHING);
     }
@@ -66,7 +66,7 @@ final class FullDisk implements AutoCloseable {
         limit("unlimited");
     }
 
-    /** The processes that PostgreSQL starts from now on inherit it from the first. */
+    /** Sets the limit on all running PostgreSQL processes. Later ones inherit it from the postmaster. */
     private void limit(String bytes) throws IOException {
         if (!postgres.control().isRunning()) {
             return;
@@ -80,10 +80,10 @@ final class FullDisk implements AutoCloseable {
 
     private static void limit(ProcessHandle process, String bytes) throws IOException {
         try {
-            // The soft limit: what is made lower can be raised again by everybody.
+            // Only the soft limit is set, because it can be raised again without privileges.
             TestCommand.run(List.of("prlimit", "--pid", Long.toString(process.pid()), "--fsize=" + bytes + ":"));
         } catch (IOException e) {
-            // A process that has ended meanwhile fills no disk.
+            // A process that has exited in the meantime needs no limit.
             if (process.isAlive()) {
                 throw e;
             }

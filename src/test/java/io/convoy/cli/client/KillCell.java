@@ -2,7 +2,7 @@ package io.convoy.cli.client;
 
 import io.convoy.base.RunId;
 
-/** One run of the matrix: it is to hang at {@code point} of its first step. */
+/** One cell of the crash test matrix: a run that is made to hang at {@code point} of its first step. */
 public record KillCell(RunId run, KillKind kind, KillPoint point) {
 
     public static final String STEP = "cell";
@@ -12,14 +12,15 @@ public record KillCell(RunId run, KillKind kind, KillPoint point) {
         return "kill-" + run.toString().substring(0, 8);
     }
 
-    /** The node that the step makes or discards. */
+    /** Returns the name of the node that the step creates or deletes. */
     public String node() {
         return cluster() + "-node";
     }
 
     /**
-     * Whether an earlier look has begun the step. The first look is told to the audit, which one transaction at a time can do: of
-     * those that shall hang in the commit of their claim together, all but one are later looks.
+     * Returns whether an earlier poll has already begun the step. A step's first poll writes to the audit log, which
+     * only one transaction can do at a time. Of the runs that must hang together in the commit of their claim, all but
+     * one are therefore in a later poll.
      */
     boolean isUnderWay() {
         return point == KillPoint.AT_COMMIT_OF_CLAIM && kind != KillKind.WEBHOOK;
@@ -29,7 +30,7 @@ public record KillCell(RunId run, KillKind kind, KillPoint point) {
         return kind.isUndone() ? "BACK" : "FORWARD";
     }
 
-    /** The lock at which the database makes it wait. */
+    /** Returns the key of the advisory lock on which the database makes the run wait. */
     long key() {
         return run.value().getMostSignificantBits();
     }

@@ -8,9 +8,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Makes transactions of Convoy wait inside the database at a chosen point, without a line in Convoy that knows of it: a trigger
- * asks for a lock that the test holds. A backend whose Convoy is killed while it waits in COMMIT commits all the same once it is
- * let go, one that waits before aborts; both is what a crash does.
+ * Blocks Convoy's transactions inside the database at a chosen point, without any test hook in Convoy: a trigger
+ * requests a lock that the test holds.
+ *
+ * <p>If Convoy is killed while its backend waits in COMMIT, the transaction still commits once the lock is released. If
+ * the backend waits earlier, it aborts. A real crash can have either result.
  */
 public final class KillFaults implements AutoCloseable {
 
@@ -49,7 +51,7 @@ public final class KillFaults implements AutoCloseable {
 
     private static final String ARM = "insert into fault (key, run, direction, point) values (?, ?, ?, ?)";
 
-    /** A 64-bit lock shows as two halves. */
+    /** In {@code pg_locks}, a 64-bit lock key appears as two 32-bit halves. */
     private static final String WAITING = """
             select count(*) from pg_locks
             where locktype = 'advisory' and not granted and classid = ?::bigint::oid and objid = ?::bigint::oid

@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Kinds of step, by what they do outside Convoy. */
+/** The kinds of step in the crash tests, by their effect outside Convoy. */
 public enum KillKind {
-    /** Tells a service something. */
+    /** Calls an external service. */
     WEBHOOK,
-    /** Runs a program that makes a node. */
+    /** Runs a program that creates a node. */
     PROVISION,
-    /** Runs a program that discards a node. */
+    /** Runs a program that deletes a node. */
     RETIRE,
-    /** Tells a service something, on the way back. */
+    /** Calls an external service during a rollback. */
     WEBHOOK_UNDONE,
-    /** Does nothing outside; a person has answered. */
+    /** Has no external effect; an operator has already confirmed the gate. */
     GATE,
-    /** Does nothing outside; a person has answered, and there is no way back. */
+    /** Has no external effect; an operator has already confirmed the step, which rules out a rollback. */
     POINT_OF_NO_RETURN;
 
     Step step(String node) {
@@ -33,7 +33,7 @@ public enum KillKind {
         return switch (this) {
             case WEBHOOK, WEBHOOK_UNDONE -> webhook();
             case PROVISION -> new ProvisionNodes("dc_new", "cassandra", "5.0.9", nodes, Map.of());
-            // Of Cassandra's nodes the ring would be asked first, and there is none.
+            // For Cassandra nodes the handler would first query the ring, and this test has none.
             case RETIRE -> new RetireNodes("dc_old", "pretended", "5.0.9", nodes);
             case GATE -> new Gate("Go?");
             case POINT_OF_NO_RETURN -> new PointOfNoReturn("No way back.");
@@ -48,7 +48,10 @@ public enum KillKind {
         return this == WEBHOOK_UNDONE;
     }
 
-    /** Whether anybody outside can hold Convoy up between the effect and its answer. */
+    /**
+     * Returns whether the step has an external effect, so that a test can block Convoy between the effect and its
+     * response.
+     */
     public boolean acts() {
         return this != GATE && this != POINT_OF_NO_RETURN;
     }

@@ -1,15 +1,15 @@
 package io.convoy.cli.client;
 
-/** Where a Convoy is killed: between each two durable writes of one look at a run, and in the midst of each. */
+/** The points at which a test kills Convoy: during each durable write of one poll, and between the writes. */
 public enum KillPoint {
-    /** The intent is being written; nothing of the claim is durable. */
+    /** The claim is being written, and none of it is durable yet. */
     IN_CLAIM,
-    /** The claim is being committed: durable, but Convoy never hears of it. */
+    /** The claim is being committed. It becomes durable, but Convoy never learns that. */
     AT_COMMIT_OF_CLAIM,
-    /** The effect has happened, Convoy does not know. */
+    /** The external effect has happened, but Convoy has not received the response. */
     AFTER_EFFECT,
-    /** Convoy knows of the effect, and is writing the outcome; nothing of it is durable. */
+    /** Convoy knows of the effect and is writing the outcome, none of which is durable yet. */
     IN_SETTLEMENT,
-    /** The outcome is being committed: durable, but Convoy never hears of it. */
+    /** The outcome is being committed. It becomes durable, but Convoy never learns that. */
     AT_COMMIT_OF_SETTLEMENT
 }

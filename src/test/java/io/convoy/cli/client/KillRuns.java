@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Runs of made-up plans, put into the database as admission would have left them, and what becomes of them. */
+/** Inserts runs of synthetic plans into the database, as admission would have left them, and reads their results. */
 public final class KillRuns implements AutoCloseable {
 
     private static final String PLAN = """
@@ -80,12 +80,12 @@ public final class KillRuns implements AutoCloseable {
     KillRuns(Connection database) throws SQLException {
         this.database = database;
         try (Statement statement = database.createStatement()) {
-            // What the test writes is not held up by its own triggers.
+            // This disables triggers for the session, so that the test's own faults do not block its writes.
             statement.execute("set session_replication_role to replica");
         }
     }
 
-    /** Runs with one step of the cell's kind and one webhook after it. */
+    /** Starts one run for each cell. Its plan has a step of the cell's kind, followed by a webhook. */
     public void start(ConvoyClient convoy, List<KillCell> cells) throws SQLException {
         importClusters(convoy, cells.stream().map(KillCell::cluster).toList());
         for (KillCell cell : cells) {
@@ -104,7 +104,7 @@ public final class KillRuns implements AutoCloseable {
         }
     }
 
-    /** Runs of nothing but webhooks, due one after the other within a period. */
+    /** Starts runs that consist only of webhooks. Their due times are spread evenly over the period. */
     public List<RunId> startTalkers(ConvoyClient convoy, int runs, int steps, Duration period) throws SQLException {
         List<RunId> started = new ArrayList<>();
         for (int i = 0; i < runs; i++) {
@@ -174,7 +174,7 @@ public final class KillRuns implements AutoCloseable {
         convoy.postBytes("/inventory/imports?format=yaml&dryRun=false", file.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The cells' runs that this instance holds. */
+    /** Returns the cells whose runs the instance currently holds. */
     public List<KillCell> heldBy(TestInstance instance, List<KillCell> cells) throws SQLException {
         List<String> held = texts("""
                 select trigger_name from qrtz_fired_triggers
@@ -193,7 +193,7 @@ public final class KillRuns implements AutoCloseable {
         return states;
     }
 
-    /** Every attempt at a step of the run in words: step, direction, number, result. */
+    /** Returns one line for each attempt of the run, with its step, direction, number and result. */
     public List<String> attempts(RunId run) throws SQLException {
         return texts("""
                 select concat_ws(' ', step, direction, number, result) from step_attempt where run = ?
@@ -201,7 +201,7 @@ public final class KillRuns implements AutoCloseable {
                 """, run.value());
     }
 
-    /** The steps of which the audit says that they were done, or undone. */
+    /** Returns the steps that the audit log records as done or undone. */
     public List<String> audited(RunId run) throws SQLException {
         return texts("""
                 select details::json ->> 'step' from audit_entry

@@ -15,7 +15,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Everything outside Convoy on which its steps have effects, and which counts them: a webhook's receiver and a node maker. */
+/**
+ * Fakes the external systems on which steps have effects, and counts those effects. It consists of a webhook receiver
+ * and a provisioner script.
+ */
 public final class KillWorld implements AutoCloseable {
 
     /**
@@ -73,18 +76,18 @@ public final class KillWorld implements AutoCloseable {
         return directory.resolve("maker");
     }
 
-    /** How often each id was delivered. */
+    /** Returns the number of deliveries for each webhook id. */
     public Map<String, Integer> deliveries() {
         return Map.copyOf(deliveries);
     }
 
-    /** What the node maker did, line by line. */
+    /** Returns the provisioner's actions, one per line. */
     public List<String> effects() throws IOException {
         Path file = directory.resolve("effects");
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
-    /** From now on the cell's effect happens, but is not answered. */
+    /** Lets the cell's effect happen from now on, but withholds the response. */
     public void hold(KillCell cell) throws IOException {
         held.put(cell.webhookId(KillCell.STEP), new CountDownLatch(1));
         Files.createFile(directory.resolve("hold-" + cell.node()));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Runs of nothing but webhooks, which the world outside counts. */
+/** A group of runs that consist only of webhooks, whose deliveries a fake receiver counts. */
 public record Talkers(List<RunId> runs, KillWorld world) {
 
     private static final int STEPS = 6;
@@ -18,12 +18,12 @@ public record Talkers(List<RunId> runs, KillWorld world) {
         return new Talkers(database.startTalkers(convoy, runs, STEPS, Duration.ZERO), world);
     }
 
-    /** Some steps are done, and some are left to do. */
+    /** Returns whether the runs have made progress: on average, more than one webhook per run has been delivered. */
     public boolean areUnderWay() {
         return delivered().size() > runs.size();
     }
 
-    /** The ids that were delivered of any of them. */
+    /** Returns the ids of the delivered webhooks of these runs. */
     Set<String> delivered() {
         return world.deliveries().keySet().stream()
                 .filter(id -> runs.stream().anyMatch(run -> id.startsWith(run.toString())))
@@ -34,7 +34,10 @@ public record Talkers(List<RunId> runs, KillWorld world) {
         return database.states(runs).stream().allMatch("SUCCEEDED"::equals);
     }
 
-    /** Whatever befell the database: what it could not note is no failure of a step. */
+    /**
+     * Asserts that each step has one successful attempt and one audit entry. A write that the database could not store
+     * must not count as a failed attempt.
+     */
     public void eachStepHappenedOnce(KillRuns database) throws SQLException {
         assertThat(delivered()).hasSize(runs.size() * STEPS);
         for (RunId run : runs) {

@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
 
-/** A program of the system that a test has do something. */
+/** Runs an operating system command for a test. */
 public final class TestCommand {
 
     private TestCommand() {}
 
-    /** Returns when it has ended well. */
+    /**
+     * Runs the command and waits for it to exit.
+     *
+     * @throws IOException if the exit code is not 0
+     */
     public static void run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -6,12 +6,12 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Types commands against the server of a test. */
+/** Runs Convoy's CLI commands in this JVM against the test's server. */
 final class Shell {
 
     private Shell() {}
 
-    /** What came of a command. */
+    /** The exit code, standard output and standard error of a command. */
     record Answer(int exitCode, String out, String err) {}
 
     static Answer type(String... words) {
@@ -20,7 +20,7 @@ final class Shell {
         return typeOnly(all.toArray(String[]::new));
     }
 
-    /** Commands that ask no server. */
+    /** Runs a command without adding the test server's URL. */
     static Answer typeOnly(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

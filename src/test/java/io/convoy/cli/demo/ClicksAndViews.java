@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Two clusters of one broker each that share a ZooKeeper: {@code clicks} is to move, {@code views} stays. */
+/**
+ * Two Kafka clusters of one broker each that share a ZooKeeper ensemble. {@code clicks} is to migrate, and {@code
+ * views} stays.
+ */
 final class ClicksAndViews {
 
     static final ClusterName CLICKS = new ClusterName("clicks");
@@ -91,12 +94,12 @@ final class ClicksAndViews {
         return NEW.bootstrapServers();
     }
 
-    /** In its own way, as an owner would before it is given up: ZooKeeper hears of it at once. */
+    /** Stops the old broker cleanly, as its owner would before deleting it, so that ZooKeeper notices at once. */
     void stopOldBroker() {
         old.nodes().forEach(LabNode::stop);
     }
 
-    /** Both can write metadata. */
+    /** Creates a topic in each cluster, which shows that both can write metadata. */
     void useBoth() {
         load(NEW, "after");
         load(VIEWS, "after");

@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The real Cassandra cluster of {@code inventory/demo.yaml}, clients that write, read and drop tables, and a whole Convoy. */
+/**
+ * Runs the real Cassandra cluster of {@code inventory/demo.yaml}, a Convoy server, and clients that write, read and
+ * drop tables.
+ */
 record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements AutoCloseable {
 
     static OrdersRig start(String directory, ByteSize data) throws IOException {
@@ -46,7 +49,10 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
         return new OrdersRig(lab, convoy, DemoSource.clients(convoy.client()));
     }
 
-    /** Each new node's own copy has every row that the witness has written so far, and the new datacenter has all older rows. */
+    /**
+     * Asserts that each new node's own copy has every row that the witness has written so far, and that the new
+     * datacenter has all older rows.
+     */
     void assertNewDatacenterHasEveryRow() {
         BitSet acknowledged = clients.witness().acknowledgedRows();
         assertThat(acknowledged.cardinality()).isPositive();
@@ -73,7 +79,10 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
         return ids;
     }
 
-    /** A job that changes the schema just now is in the way of a plan, and gone a moment later. */
+    /**
+     * Plans repeatedly until there is no blocker. A client's schema change in progress blocks a plan, but only for a
+     * moment.
+     */
     JsonNode unblockedPlan() {
         return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
     }
@@ -87,7 +96,11 @@ record OrdersRig(Lab lab, TestConvoy convoy, DemoClients clients) implements Aut
         nothingWasLostAndNobodyWasRefused(DemoSource.newAddresses());
     }
 
-    /** @param nodes of the datacenter that the clients use now */
+    /**
+     * Asserts that no acknowledged row is missing and that no client's table drop has failed.
+     *
+     * @param nodes the nodes of the datacenter that the clients use now
+     */
     void nothingWasLostAndNobodyWasRefused(List<String> nodes) {
         WitnessReport report = clients.witnessReport(nodes);
         DropReport drops = clients.drops();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Permits and an operator's freeze on the real nodes of an {@link OrdersRig}. */
+/** Scenarios for schema permits and an operator's schema freeze, on the real nodes of an {@link OrdersRig}. */
 final class PermitScenarios {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -31,7 +31,7 @@ final class PermitScenarios {
         this.convoy = rig.convoy();
     }
 
-    /** Returns the path of the permit. */
+    /** Acquires a permit, and returns its API path. */
     String takePermit() {
         JsonNode permit = await().atMost(PATIENCE)
                 .ignoreException(ApiRefusal.class)
@@ -49,7 +49,7 @@ final class PermitScenarios {
         assertThatThrownBy(() -> convoy.client().put(permit, REQUEST)).hasMessageContaining(reason);
     }
 
-    /** Returns once the nodes enforce the freeze. */
+    /** Requests a schema freeze, and waits until the nodes enforce it. */
     void freeze() {
         convoy.client()
                 .put(
@@ -82,7 +82,10 @@ final class PermitScenarios {
         convoy.client().delete(permit);
     }
 
-    /** In write survey mode the node stays JOINING after its streams have ended, so only gossip shows it. It never leaves again. */
+    /**
+     * Starts an unplanned node in write survey mode. The node stays JOINING after its streams have ended, so only
+     * gossip shows it. It remains in the ring after this scenario.
+     */
     void aBootstrapThatConvoyDidNotStartRefusesPermits(List<String> seeds, String datacenter) {
         String permit = takePermit();
         String address = seeds.get(0).replaceFirst("\\d+$", "9");

@@ -26,13 +26,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** The K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, its clients, and a whole Convoy. */
+/**
+ * Runs the K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, with its clients
+ * and a Convoy server.
+ */
 record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements AutoCloseable {
 
     static final DemoPlace PLACE = new DemoPlace(TestLab.DIRECTORY);
     static final Duration LONGEST = Duration.ofMinutes(15);
 
-    /** Fails where there is no API server, and says how to get one. */
+    /** Starts the rig. If the API server is not installed, it fails with instructions for installing it. */
     static ShopRig start(List<String> datacenters, String inventory) throws IOException {
         TestLab.rest();
         TestKafka.discard();
@@ -48,7 +51,7 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
         return new ShopRig(shop, convoy, shop.use(convoy.client()));
     }
 
-    /** Its keyspace is one more that the operators replicate as they like. */
+    /** Adds Reaper, whose keyspace is one more for which the Kubernetes operators manage the replication. */
     private static void addReaper(DemoShop shop, List<String> datacenters) {
         Map<String, Integer> everywhere = datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
         KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", everywhere);
@@ -62,12 +65,15 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
         return Files.readString(Path.of("inventory", "demo-k8ssandra.yaml"));
     }
 
-    /** A job that changes the schema just now is in the way of a plan, and gone a moment later. */
+    /**
+     * Plans repeatedly until there is no blocker. A client's schema change in progress blocks a plan, but only for a
+     * moment.
+     */
     JsonNode unblockedPlan() {
         return await().atMost(Duration.ofMinutes(3)).until(convoy::plan, OrdersRig::canBeApproved);
     }
 
-    /** Answers with the id of the run. */
+    /** Approves the plan, starts a wave, and returns the id of the new run. */
     String begin(JsonNode plan) {
         int number = convoy.client()
                         .get("/runs?cluster=" + DemoShop.CLUSTER)
@@ -79,12 +85,15 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
         return convoy.run(number);
     }
 
-    /** Plays the people of the newest run; they roll it back at the point of no return. */
+    /**
+     * Acts as the operator of the latest run, rolls it back at the point of no return, and asserts that the source is
+     * as it was planned.
+     */
     void endsAsItBegan(JsonNode plan) {
         follow(true, "ROLLED_BACK");
         assertThat(oldOperators()).containsOnly(1);
         assertThat(shop.kubernetes().leftOnTheNewSide()).isEmpty();
-        // The old operators put Cassandra's own keyspaces back as they want them.
+        // The old Kubernetes operators restore the replication of Cassandra's system keyspaces.
         await().atMost(Duration.ofMinutes(3)).until(() -> SourceFacts.changed(plan, convoy.plan()), List::isEmpty);
     }
 
@@ -106,7 +115,7 @@ record ShopRig(DemoShop shop, TestConvoy convoy, DemoUsers users) implements Aut
         assertThat(end.summary().state()).as(end.summary().reason()).isEqualTo(state);
     }
 
-    /** The replicas of each. */
+    /** Returns the replica count of each operator deployment in the old Kubernetes cluster. */
     List<Integer> oldOperators() {
         return shop.kubernetes().old().list(ResourceKind.DEPLOYMENT.everywhere()).stream()
                 .map(operator -> operator.at("/spec/replicas").asInt())

@@ -24,7 +24,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** A Convoy server in a process of its own, which tests kill and start again; and what its operators do. */
+/**
+ * A Convoy server in its own process, which tests can kill and restart. It also offers the API calls of an operator.
+ */
 final class TestConvoy implements AutoCloseable {
 
     private static final Duration LONGEST_STEP = Duration.ofMinutes(10);
@@ -46,7 +48,7 @@ final class TestConvoy implements AutoCloseable {
         return server.client();
     }
 
-    /** As a power cut would; its PostgreSQL goes on. */
+    /** Kills the process without a chance to shut down. Its PostgreSQL keeps running. */
     void kill() {
         ProcessHandle process = ProcessHandle.of(server.pid()).orElseThrow();
         process.destroyForcibly();
@@ -90,7 +92,7 @@ final class TestConvoy implements AutoCloseable {
         return client().get(cluster("/explain")).path("reason").asText();
     }
 
-    /** The id of the newest run, once there are as many. */
+    /** Waits until the cluster has the given number of runs, and returns the id of the latest. */
     String run(int number) {
         return await().atMost(LONGEST_STEP)
                 .until(() -> client().get("/runs?cluster=" + moving).path("items"), all -> all.size() >= number)
@@ -99,7 +101,7 @@ final class TestConvoy implements AutoCloseable {
                 .asText();
     }
 
-    /** The run when a step of that kind is being worked at as wished. */
+    /** Waits until the current step is of the given kind and meets the condition, and returns the run. */
     JsonNode awaitStep(String run, String kind, Predicate<JsonNode> wish) {
         return awaitRun(run, seen -> findCurrentStep(seen)
                 .filter(step -> isOf(kind, step))
@@ -107,14 +109,17 @@ final class TestConvoy implements AutoCloseable {
                 .isPresent());
     }
 
-    /** Until a step of that kind or name has begun; a short one may have ended, too, before anybody looks. */
+    /**
+     * Waits until a step of the given kind or name has begun. A short step may already have ended when it is first
+     * seen.
+     */
     void awaitBegun(String run, String kind) {
         awaitRun(run, seen -> items(seen.path("steps"))
                 .anyMatch(step -> (isOf(kind, step) || step.path("id").asText().endsWith("-" + kind))
                         && !step.path("status").asText().equals("PENDING")));
     }
 
-    /** Until an attempt at a step of that kind has failed. */
+    /** Waits until an attempt at a step of the given kind has failed. */
     void awaitFailure(String run, String kind) {
         awaitRun(run, seen -> items(seen.path("steps"))
                 .filter(step -> isOf(kind, step))
@@ -128,7 +133,10 @@ final class TestConvoy implements AutoCloseable {
         startAgain();
     }
 
-    /** Answers for people from the step on that asks whether clients have been sent to the new datacenter. */
+    /**
+     * Switches the clients to the new datacenter at the cutover gate, and then confirms that gate and the point of no
+     * return.
+     */
     void cutOver(String run, DemoUsers clients) {
         JsonNode asked = awaitStep(run, "gate", step -> true);
         clients.cutOver();
@@ -136,15 +144,16 @@ final class TestConvoy implements AutoCloseable {
         confirm(run, awaitStep(run, "point-of-no-return", step -> true));
     }
 
-    /** The run when it stands still. */
+    /** Waits until the run has stopped, and returns it. */
     JsonNode awaitEnd(String run) {
         return awaitRun(run, TestConvoy::isStopped);
     }
 
     /**
-     * Takes a run to its end, kills Convoy at the first step that it sees of each phase, and answers every gate.
+     * Drives a run to its end and confirms every gate. Convoy is killed and restarted at the first observed step of
+     * each phase.
      *
-     * @param people what they do when a step begins, by its id without the number
+     * @param operatorActions what to do when a step begins, keyed by the step's id without its number
      * @return the phases in which Convoy was killed
      */
     Set<String> finishKilledInEachPhase(String run, Map<String, Runnable> people) {
@@ -184,7 +193,10 @@ final class TestConvoy implements AutoCloseable {
                 .until(() -> needingNobody(client().get("/runs/" + run)), wish);
     }
 
-    /** One that needs a person never gets anywhere by itself: the test ends with its reason, at once. */
+    /**
+     * Fails the test at once with the run's reason if the run needs attention, because it would never continue by
+     * itself.
+     */
     private static JsonNode needingNobody(JsonNode run) {
         if (run.path("state").asText().equals("NEEDS_ATTENTION")) {
             String step = findCurrentStep(run).map(JsonNode::toPrettyString).orElse("");

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** One of several Convoys that share a PostgreSQL, as a process that tests kill, stop and wake. */
+/** One of several Convoy instances that share a PostgreSQL, as a process that tests can kill, suspend and resume. */
 public final class TestInstance implements AutoCloseable {
 
     private final DemoPlace place;
@@ -19,7 +19,7 @@ public final class TestInstance implements AutoCloseable {
         this(DemoServer.jar(), directory, environment);
     }
 
-    /** Of another build, until it is started again. */
+    /** Starts an instance from the jar of another build. A restart uses the current build. */
     public TestInstance(Path jar, Path directory, Map<String, String> environment) {
         this.place = new DemoPlace(directory);
         this.environment = environment;
@@ -54,7 +54,7 @@ public final class TestInstance implements AutoCloseable {
         server = DemoServer.start(place, port, environment);
     }
 
-    /** As a rolling update does. */
+    /** Stops the instance cleanly and starts a new process, as a rolling update does. */
     void replace() {
         server.close();
         startAgain();

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A hot standby of a {@link TestPostgres}, which answers no commit before the standby has it on its disk.
+ * A synchronous hot standby of a {@link TestPostgres}: the primary acknowledges a commit only when the standby has it
+ * on disk.
  *
- * <p>It begins as a copy of the primary's files, for the library brings no {@code pg_basebackup}.
+ * <p>The standby starts as a copy of the primary's files, because the embedded distribution has no {@code
+ * pg_basebackup}.
  */
 public final class TestStandby implements AutoCloseable {
 
@@ -49,7 +51,7 @@ public final class TestStandby implements AutoCloseable {
                 this.primary.data().resolve("pg_hba.conf"),
                 "host replication postgres 127.0.0.1/32 scram-sha-256\n",
                 StandardOpenOption.APPEND);
-        // PostgreSQL wants its files to be nobody else's: cp keeps their modes.
+        // PostgreSQL requires that only their owner can access its files, and cp -a preserves their modes.
         TestCommand.run(List.of("cp", "-a", this.primary.data().toString(), directory.toString()));
         Files.createFile(directory.resolve("standby.signal"));
         Files.writeString(
@@ -81,18 +83,18 @@ public final class TestStandby implements AutoCloseable {
         }
     }
 
-    /** What a Convoy has to know to use whichever of the two is the primary. */
+    /** Returns the environment variables with which Convoy connects to whichever server is the primary. */
     public Map<String, String> environmentOfBoth() throws IOException {
         return origin.environment("jdbc:postgresql://127.0.0.1:" + primary.port() + ",127.0.0.1:" + port
                 + "/postgres?targetServerType=primary");
     }
 
-    /** From now on it is the primary. */
+    /** Promotes the standby to primary. */
     public void promote() throws IOException {
         control.pgCtl("promote");
     }
 
-    /** Whether it runs or has died. */
+    /** Restarts the server, whether it is running or has crashed. */
     public void restart() throws IOException {
         control.pgCtl("-m", "immediate", "restart");
     }

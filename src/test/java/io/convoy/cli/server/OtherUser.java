@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Somebody else who has an account on this machine, where the tests may become somebody else. */
+/** Runs commands as another operating system user, on machines that allow the tests to switch users. */
 final class OtherUser {
 
     private static final List<List<String>> WAYS = List.of(
@@ -19,7 +19,7 @@ final class OtherUser {
         this.way = way;
     }
 
-    /** What a command has printed, wherever it printed it. */
+    /** A command's exit code and its combined standard output and standard error. */
     record Result(int exitCode, String output) {}
 
     static Optional<OtherUser> onThisMachine() {

@@ -9,10 +9,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What is done from outside to the PostgreSQL of a data directory. */
+/** Controls the PostgreSQL server of a data directory from outside, with {@code pg_ctl} and signals. */
 public record PostgresControl(Path program, Path data) {
 
-    /** {@code pg_ctl} is beside the program that runs: the library unpacks it where the first PostgreSQL of a JVM was started. */
+    /**
+     * Returns the control of a running server. {@code pg_ctl} is located through the running binary, because the
+     * library unpacks both where the JVM's first PostgreSQL was started.
+     */
     static PostgresControl ofRunning(Path data) throws IOException {
         Path postgres = Path.of(process(data).info().command().orElseThrow());
         return new PostgresControl(postgres.resolveSibling("pg_ctl"), data);
@@ -22,7 +25,7 @@ public record PostgresControl(Path program, Path data) {
         return new PostgresControl(program, otherData);
     }
 
-    /** Has {@code pg_ctl} do it, and waits until it is done. */
+    /** Runs {@code pg_ctl} with the arguments, and waits until the action is complete. */
     public void pgCtl(String... words) throws IOException {
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
@@ -34,7 +37,7 @@ public record PostgresControl(Path program, Path data) {
         TestCommand.run(command);
     }
 
-    /** As a power cut would end it: without a word to anybody. */
+    /** Kills the postmaster without a chance to shut down. */
     void kill() throws IOException {
         ProcessHandle postmaster = process();
         postmaster.destroyForcibly();

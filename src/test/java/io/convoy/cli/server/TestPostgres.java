@@ -9,7 +9,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 
-/** A PostgreSQL apart from every Convoy, as durable as the one that Convoy brings along; it stays dead when it is killed. */
+/**
+ * A PostgreSQL server that runs separately from every Convoy instance, with the durability of the bundled one. Nothing
+ * restarts it automatically after it is killed.
+ */
 public final class TestPostgres implements AutoCloseable {
 
     private final PostgresLogin administrator = PostgresLogin.withNewPassword(PostgresLogin.ADMINISTRATOR);
@@ -26,12 +29,12 @@ public final class TestPostgres implements AutoCloseable {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             this.convoy = ConvoyRole.prepare(connection);
-            // Tests write as the administrator, and Convoy's triggers read it.
+            // Tests create tables as the administrator, and triggers in Convoy's sessions must read them.
             statement.execute("alter default privileges grant all on tables to " + ConvoyRole.NAME);
         }
     }
 
-    /** What a Convoy has to know to use it. */
+    /** Returns the environment variables with which Convoy connects to this server. */
     public Map<String, String> environment() {
         return environment(launch.jdbcUrl());
     }
@@ -46,7 +49,7 @@ public final class TestPostgres implements AutoCloseable {
                 convoy.password());
     }
 
-    /** For programs that are given nothing else. */
+    /** Returns a JDBC URL with the administrator's credentials, for programs that accept only a URL. */
     public String urlWithLogin() {
         return launch.jdbcUrl() + "?user=" + administrator().user() + "&password="
                 + administrator().password();
@@ -64,7 +67,7 @@ public final class TestPostgres implements AutoCloseable {
         return control;
     }
 
-    /** As a power cut would end it: without a word to anybody. */
+    /** Kills the server without a chance to shut down. */
     public void kill() throws IOException {
         control.kill();
     }
@@ -73,7 +76,10 @@ public final class TestPostgres implements AutoCloseable {
         return control.process();
     }
 
-    /** Recovers and goes on where it was, on the same port: {@code pg_ctl} finds in the data how it was started. */
+    /**
+     * Restarts the server with crash recovery, on the same port. {@code pg_ctl} finds the earlier options in the data
+     * directory.
+     */
     public void startAgain() throws IOException {
         control.pgCtl("restart");
     }
