@@ -4,7 +4,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import java.util.concurrent.ExecutorService;
 
-/** For whoever looks after many things, each every few seconds: Quartz says when, {@link KeyedTasks} do it. */
+/**
+ * Creates {@link KeyedTasks} for components that check many objects every few seconds. Quartz triggers the checks, and
+ * the tasks execute them.
+ */
 @ApplicationScoped
 public class BackgroundWork {
 
@@ -17,9 +20,9 @@ public class BackgroundWork {
     }
 
     /**
-     * Work of one kind, done on the server's own threads.
+     * Creates a group of tasks of one kind, which run on the server's executor.
      *
-     * @param work for the log, followed by the key: {@code Looking after the throttle of}
+     * @param description names the task in log messages, where the key is appended to it
      */
     public <K> KeyedTasks<K> tasks(String work) {
         return new KeyedTasks<>(work, threads, troubles::fire);

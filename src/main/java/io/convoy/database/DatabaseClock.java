@@ -16,19 +16,22 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database's clock: every instance has the same time, whatever the clock of its own machine says.
+ * A clock that follows the database's time, so that all instances agree regardless of their local clocks.
  *
- * <p>Between two comparisons it goes by the machine's monotonic counter, which nobody sets.
+ * <p>Between synchronisations it advances with {@link System#nanoTime()}, which changes to the system time do not
+ * affect.
  */
 @Singleton
 public class DatabaseClock extends Clock {
 
-    /** An answer that took longer tells the time too vaguely, unless there was no better one for a while. */
+    /**
+     * The longest round trip that yields a precise sample. A slower sample is used only if the previous one is too old.
+     */
     private static final Duration QUICK_ANSWER = Duration.ofMillis(20);
 
     private static final Duration GOOD_FOR = Duration.ofSeconds(10);
 
-    /** What the database's clock showed when the machine's counter stood at {@code nanos}. */
+    /** The database's time at the moment when {@link System#nanoTime()} was {@code nanos}. */
     private record Reading(Instant shown, long nanos) {
 
         Instant now() {
@@ -50,10 +53,10 @@ public class DatabaseClock extends Clock {
     }
 
     /**
-     * Compares once more.
+     * Synchronises this clock with a timestamp that the database has just returned.
      *
-     * @param shown what the database said
-     * @param asked when it was asked, as the machine's counter
+     * @param databaseTime the returned timestamp
+     * @param requestNanos {@link System#nanoTime()} when the query was sent
      */
     public void compare(Instant shown, long asked) {
         long answered = System.nanoTime();
@@ -61,7 +64,7 @@ public class DatabaseClock extends Clock {
         last.updateAndGet(before -> isBetter(before, answered - asked, answered) ? reading : before);
     }
 
-    /** How far this machine's own clock is ahead of the database's; negative when it is behind. */
+    /** Returns how far the local clock is ahead of the database's clock. The result is negative if it is behind. */
     public Duration machineAhead() {
         return Duration.between(instant(), Clock.systemUTC().instant());
     }

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * For how long nothing could be written.
+ * A period in which writes to the database fail.
  *
- * @param lostAt when that was last seen
- * @param toldAt when the operator was last told
- * @param writtenAt when something was written nevertheless, since it was last seen
- * @param reason in the database's own words
+ * @param lastFailureAt when a write last failed
+ * @param lastReportedAt when the outage was last logged
+ * @param writtenAt when a write first succeeded after the last failure, if any did
+ * @param reason the database's error message
  */
 record DatabaseOutage(Instant since, Instant lostAt, Instant toldAt, Optional<Instant> writtenAt, String reason) {
 
@@ -39,15 +39,18 @@ record DatabaseOutage(Instant since, Instant lostAt, Instant toldAt, Optional<In
     }
 
     /**
-     * A quarter of what it has lasted: the receivers of webhooks whose answers could not be noted are not asked every second for
-     * hours, and a database that was away for a moment is not kept waiting.
+     * Returns the delay before the next retry: a quarter of the outage's duration, within the minimum and maximum. A
+     * short outage thus causes little delay, and a long one does not resend unrecorded webhooks every second for hours.
      */
     Duration lookAgainAfter(Instant now) {
         Duration quarter = lasted(now).dividedBy(4);
         return quarter.compareTo(SOONEST) < 0 ? SOONEST : quarter.compareTo(LATEST) > 0 ? LATEST : quarter;
     }
 
-    /** Something was written, and whoever failed has had the time to fail again; or nobody has tried for a long time. */
+    /**
+     * Returns whether the outage has ended: either a write has succeeded and failed work has had time to be retried, or
+     * nothing has failed for a minute.
+     */
     boolean isOver(Instant now) {
         Duration quiet = Duration.between(lostAt, now);
         Duration enough = writtenAt.isPresent() ? lookAgainAfter(now).plus(SOONEST) : LATEST.multipliedBy(4);

@@ -10,8 +10,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether runs stand still because the database cannot do its work: no room, no connection, nobody who writes. The operator is
- * told when that begins, once a minute while it lasts, and when it is over, however many looks are lost.
+ * Tracks whether runs are stalled by a database outage, such as a full disk, a lost connection or a read-only server.
+ * It logs the outage when it begins, once a minute while it lasts and when it ends, regardless of how many polls fail.
  */
 @ApplicationScoped
 public class DatabaseOutageReporter {
@@ -27,7 +27,7 @@ public class DatabaseOutageReporter {
         this.clock = clock;
     }
 
-    /** Something that had to be written could not be. */
+    /** Records that a write to the database has failed. */
     public synchronized void lost(@Observes DatabaseTrouble trouble) {
         Instant now = clock.instant();
         if (standstill == null) {
@@ -42,14 +42,14 @@ public class DatabaseOutageReporter {
         }
     }
 
-    /** Something was written. */
+    /** Records that a write to the database has succeeded. */
     public synchronized void written() {
         if (standstill != null) {
             standstill = standstill.relieved(clock.instant());
         }
     }
 
-    /** Called over and over. */
+    /** Ends the outage if the database has recovered. This method is called periodically. */
     public synchronized void review() {
         Instant now = clock.instant();
         if (standstill != null && standstill.isOver(now)) {
@@ -64,7 +64,7 @@ public class DatabaseOutageReporter {
         return Optional.ofNullable(standstill);
     }
 
-    /** When a look that was lost is taken again. */
+    /** Returns the delay before a poll that failed because of the database is retried. */
     public synchronized Duration lookAgainAfter() {
         return standstill == null ? DatabaseOutage.SOONEST : standstill.lookAgainAfter(clock.instant());
     }

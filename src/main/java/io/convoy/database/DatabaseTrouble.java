@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What Convoy's own database could not do, through no fault of what it was asked: no room, no connection, nobody who writes.
- * Nothing that Convoy does to a cluster goes through JDBC. It is told to the operator by whoever observes it as an event.
+ * A failure of Convoy's own database that the statement did not cause, such as a full disk, a lost connection or a
+ * read-only server. Convoy never reaches a cluster through JDBC, so a {@link SQLException} always concerns its own
+ * database. The failure is fired as a CDI event, which {@link DatabaseOutageReporter} logs.
  */
 public record DatabaseTrouble(SQLException cause) {
 
@@ -22,12 +23,15 @@ public record DatabaseTrouble(SQLException cause) {
 
     private static final String DATA_EXCEPTION = "22";
 
-    /** The one that brought the failure about, if any did. */
+    /** Returns the database failure that caused the exception, if any. */
     public static Optional<DatabaseTrouble> in(Throwable failure) {
         return find(failure, DatabaseTrouble::isTrouble).map(DatabaseTrouble::new);
     }
 
-    /** Whether the database has no place for something that it was given: a time beyond its own, a text with U+0000. */
+    /**
+     * Returns whether the database rejected a value that it cannot store, such as an out-of-range timestamp or a string
+     * that contains U+0000.
+     */
     public static boolean isUnstorable(Throwable failure) {
         return find(failure, sql -> String.valueOf(sql.getSQLState()).startsWith(DATA_EXCEPTION))
                 .isPresent();
@@ -37,7 +41,10 @@ public record DatabaseTrouble(SQLException cause) {
         return find(failure, wanted, Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
-    /** A transaction manager keeps what its resources threw as suppressed. */
+    /**
+     * Searches causes and suppressed exceptions. The transaction manager attaches its resources' exceptions as
+     * suppressed.
+     */
     private static Optional<SQLException> find(Throwable failure, Predicate<SQLException> wanted, Set<Throwable> seen) {
         if (!seen.add(failure)) {
             return Optional.empty();
@@ -53,13 +60,16 @@ public record DatabaseTrouble(SQLException cause) {
         return found;
     }
 
-    /** One without a state is the pool's, which has waited for a connection in vain. */
+    /**
+     * Returns whether the SQLSTATE indicates a failure of the database. An exception without an SQLSTATE is a timeout
+     * of the connection pool.
+     */
     private static boolean isTrouble(SQLException failure) {
         String state = failure.getSQLState();
         return state == null || STATES.stream().anyMatch(state::startsWith);
     }
 
-    /** In the database's own words; what follows them is where in the server it happened, and a hint. */
+    /** Returns the first line of the database's message. The remaining lines hold only a source location and a hint. */
     public String reason() {
         return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
     }

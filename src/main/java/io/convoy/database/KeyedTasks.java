@@ -13,12 +13,14 @@ import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
 
 /**
- * Work that is begun over and over for many keys: clusters, runs, receivers.
+ * Runs recurring tasks for many keys, such as clusters, runs or webhook receivers.
  *
  * <ul>
- *   <li>Each key is worked on once at a time, on a thread of its own: one that hangs or fails keeps no other waiting.
- *   <li>What fails is told, at most once a minute for each key, and begun again by whoever begins it.
- *   <li>What Convoy's own database could not do is told for all keys at once, see {@link DatabaseOutageReporter}.
+ * <li>Each key has at most one task at a time, on its own thread, so a task that hangs or fails does not delay other
+ * keys.
+ * <li>A failure is logged as a warning at most once a minute per key. The caller is responsible for submitting the task
+ * again.
+ * <li>Failures of Convoy's database are reported once for all keys by {@link DatabaseOutageReporter}.
  * </ul>
  */
 public final class KeyedTasks<K> {
@@ -34,9 +36,9 @@ public final class KeyedTasks<K> {
     private final Map<K, Long> toldAt = new ConcurrentHashMap<>();
 
     /**
-     * Work of one kind.
+     * Creates a group of tasks of one kind.
      *
-     * @param work for the log, followed by the key: {@code Looking after the throttle of}
+     * @param description names the task in log messages, where the key is appended to it
      */
     public KeyedTasks(String work, Executor threads, Consumer<DatabaseTrouble> troubles) {
         this.work = work;
@@ -44,18 +46,21 @@ public final class KeyedTasks<K> {
         this.troubles = troubles;
     }
 
-    /** Does it soon, unless it is being done for this key already. */
+    /** Starts the task asynchronously, unless a task is already running for the key. */
     public void begin(K key, Runnable task) {
         CompletableFuture<Void> unused = join(key, task);
     }
 
-    /** The same for those who wait until it is over, whoever began it and whatever came of it. */
+    /**
+     * Like {@link #submitIfIdle}, but returns a future that completes when the key's running task ends, whether it is
+     * this task or an earlier one, and whether or not it succeeds.
+     */
     public CompletableFuture<Void> join(K key, Runnable task) {
         CompletableFuture<Void> end = new CompletableFuture<>();
         return start(key, task, end).orElse(end);
     }
 
-    /** Does it in any case: for a key that is being worked on, as soon as that is over. */
+    /** Always runs the task. If another task is running for the key, this one starts when that one has ended. */
     public CompletableFuture<Void> follow(K key, Runnable task) {
         CompletableFuture<Void> end = new CompletableFuture<>();
         return start(key, task, end)
@@ -63,7 +68,10 @@ public final class KeyedTasks<K> {
                 .orElse(end);
     }
 
-    /** Answers the end of what is under way, if anything is; then nothing is started. */
+    /**
+     * Starts the task and returns empty if the key is idle. Otherwise it starts nothing and returns the running task's
+     * future.
+     */
     private Optional<CompletableFuture<Void>> start(K key, Runnable task, CompletableFuture<Void> end) {
         CompletableFuture<Void> present = underWay.putIfAbsent(key, end);
         if (present != null) {
@@ -77,7 +85,7 @@ public final class KeyedTasks<K> {
         return Optional.empty();
     }
 
-    /** The keys that are being worked on, as they are at each moment. */
+    /** Returns a live view of the keys that have a running task. */
     public Set<K> underWay() {
         return underWay.keySet();
     }

@@ -6,12 +6,18 @@ import java.time.Duration;
 import javax.sql.DataSource;
 import org.jboss.logging.Logger;
 
-/** A connection that one thread keeps for itself, and that does not come back to the pool with what was set on it. */
+/**
+ * Opens and discards connections that one thread holds for a long time. They are aborted instead of returned to the
+ * pool, so their session state does not leak.
+ */
 public final class OwnConnection {
 
     private static final Logger LOG = Logger.getLogger(OwnConnection.class);
 
-    /** A database that says nothing for so long is gone, even where no packet says so. */
+    /**
+     * A database that does not respond within this time counts as unreachable, even if the TCP connection is still
+     * open.
+     */
     private static final Duration LONGEST_ANSWER = Duration.ofSeconds(5);
 
     private OwnConnection() {}

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** A statement with its parameters, in their order. */
+/** Prepares SQL statements and binds their positional parameters. */
 public final class Parameters {
 
     private Parameters() {}

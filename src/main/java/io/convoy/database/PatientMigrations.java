@@ -11,8 +11,8 @@ import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 
 /**
- * Lets a migration of a large database take as long as it needs. Everybody else gives a database up that is silent for a minute, and
- * an instance that waits until another one has migrated would give that up as well.
+ * Removes the timeouts from Flyway migrations, which can take long on a large database. Connections normally time out
+ * after a minute, and an instance that waits for another instance's migration would also give up on Flyway's lock.
  */
 @Singleton
 class PatientMigrations implements FlywayConfigurationCustomizer, Callback {

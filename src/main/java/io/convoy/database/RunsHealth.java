@@ -6,7 +6,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Not ready while runs stand still because nothing can be written, although the database may still answer. */
+/** Reports the server as not ready while runs are stalled because database writes fail, even if reads still succeed. */
 @Readiness
 @Singleton
 class RunsHealth implements HealthCheck {

@@ -1,6 +1,6 @@
 /**
- * Convoy's own database: its clock, connections to it, and what background work does while it is away. Its doors are
- * {@link BackgroundWork} and {@link DatabaseTrouble}.
+ * Support for Convoy's own database: its clock, its connections, and background tasks that tolerate outages. Start with
+ * {@link KeyedTasksFactory} and {@link DatabaseFailure}.
  */
 @NullMarked
 package io.convoy.database;
