@@ -29,16 +29,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a run has proven of its cluster. It holds nothing that changes once the run has ended, so that the same run gives the same
- * bytes.
+ * The record of what a run has verified about its cluster. It contains nothing that changes after the run has ended, so
+ * the same run always serialises to the same bytes.
  *
  * @param outcome the run's state, for example {@code SUCCEEDED}
- * @param ended empty while the run goes on
- * @param approvals of the plan that was carried out, the first one first
- * @param decisions of people during the run, in their order
- * @param measurements the oldest first; the JSON omits an empty list, so that the digests of older evidence stay the same
- * @param losses that operators have accepted by name; omitted likewise
- * @param left what an abandoned run leaves to the operator; omitted likewise
+ * @param ended empty while the run is in progress
+ * @param approvals the approvals of the executed plan, oldest first
+ * @param decisions the operators' decisions during the run, oldest first
+ * @param measurements the values read from the cluster, oldest first; the JSON omits an empty list, so that the digests
+ *     of older evidence stay the same
+ * @param losses the data losses that operators have accepted by name; omitted if empty
+ * @param left what an abandoned run leaves for the operator to handle; omitted if empty
  */
 public record Evidence(
         String cluster,
@@ -59,7 +60,7 @@ public record Evidence(
     /** The status of a step or undo that an operator has marked as done by hand. */
     static final String OVERRIDDEN = "OVERRIDDEN";
 
-    /** Steps that change nothing: they are done when what they claim was seen. */
+    /** The kinds of step that change nothing and only verify a claim. */
     private static final Set<String> CHECKS = Set.of(
             "preflight",
             "check-consistency",
@@ -75,20 +76,28 @@ public record Evidence(
             "await-quiet",
             "await-writes");
 
-    /** The plan that was carried out. */
+    /** Identifies the plan that was executed. */
     public record Plan(int revision, String digest, String strategy, String summary) {}
 
-    /** What somebody decided; {@code comment} may be empty. */
+    /**
+     * An operator's decision.
+     *
+     * @param by the operator's name
+     * @param what the action that was taken
+     * @param comment the operator's comment, which may be empty
+     */
     public record Word(Instant at, String by, String what, String comment) {}
 
     /**
-     * One step and what was seen of it.
+     * The evidence of one step.
      *
-     * @param claim the state that it brought about, with {@code `code`} in it
-     * @param check whether it looked only, and changed nothing
-     * @param status DONE, or what else has become of it
-     * @param attempts that it took
-     * @param seen what it saw, in its words
+     * @param claim the state that the step established, with code in backticks
+     * @param check whether the step only verified something and changed nothing
+     * @param status the step's status, for example {@code DONE}
+     * @param at when the last attempt ended
+     * @param took the time from the start of the first attempt to the end of the last
+     * @param attempts the number of attempts
+     * @param seen the observations that the step's handler reported
      */
     public record Proof(
             StepId id,
@@ -190,7 +199,10 @@ public record Evidence(
                 last.notes());
     }
 
-    /** Joins of plans from before these steps had settings stay unmarked, so that the digests of their evidence do not change. */
+    /**
+     * Returns whether a step only verifies a claim. Join steps of older plans have no settings and do not count, so
+     * that the digests of their evidence do not change.
+     */
     private static boolean isCheck(Step step) {
         return CHECKS.contains(step.tag())
                 || (step instanceof KafkaStep.JoinBrokers brokers
@@ -201,7 +213,7 @@ public record Evidence(
                         && cluster.settings().isPresent());
     }
 
-    /** What was checked and found right. */
+    /** Returns the verification steps that have passed. */
     public List<Proof> checks() {
         return steps.stream()
                 .filter(step -> step.check() && step.status().equals("DONE"))

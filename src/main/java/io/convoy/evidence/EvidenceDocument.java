@@ -13,9 +13,9 @@ import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 
 /**
- * Evidence in the form that is kept and compared.
+ * Evidence together with its canonical JSON form and digest.
  *
- * @param json byte for byte what the digest is of
+ * @param json the exact text from which the digest is computed
  */
 public record EvidenceDocument(Evidence evidence, String json, Digest digest) {
 

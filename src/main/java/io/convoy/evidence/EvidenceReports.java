@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Puts together what the newest run of a cluster has proven. */
+/** Builds the evidence report for a cluster's latest run. */
 @ApplicationScoped
 public class EvidenceReports {
 
@@ -32,7 +32,7 @@ public class EvidenceReports {
     private static final String RECORDED = "evidence.recorded";
     private static final int MOST_DECISIONS = 1_000;
 
-    /** What people decide in a run, and what they are told that others have changed. */
+    /** The audit actions that the evidence lists: operators' decisions, and drift that was reported to them. */
     private static final Set<String> DECISIONS = Set.of(
             "step.confirmed",
             "step.overridden",
@@ -59,8 +59,8 @@ public class EvidenceReports {
     }
 
     /**
-     * Of the cluster's newest run. The digest of a run that has ended is written into the audit log when somebody first asks, so that
-     * a report that was handed out can be compared later.
+     * Returns the evidence of the cluster's latest run. If the run has ended, the first request writes the digest to
+     * the audit log, so that a report that was handed out can be verified later.
      */
     @Transactional(dontRollbackOn = Refusal.class)
     public EvidenceDocument of(ClusterName cluster, Actor by) {

@@ -1,4 +1,7 @@
-/** What was proven of a cluster that has moved, by what and when, for customers and auditors. Its door is {@link EvidenceReports}. */
+/**
+ * Reports for customers and auditors that state what a migration verified, how and when. Start with {@link
+ * EvidenceReports}.
+ */
 @NullMarked
 package io.convoy.evidence;
 
