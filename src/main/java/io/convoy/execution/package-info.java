@@ -1,4 +1,4 @@
-/** Runs: how an approved plan is carried out, one step at a time, so that a crash at any instant breaks nothing. */
+/** Executes approved plans as runs, one step at a time, in a way that is safe against a crash at any moment. */
 @NullMarked
 package io.convoy.execution;
 

@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a look at a run begins with: decided here, written by {@link RunLedger}. The first that applies:
+ * The decision at the start of each poll of a run. {@link RunLedger} stores its effects. The first rule that applies
+ * wins:
  *
  * <ol>
- *   <li>what somebody has asked for is obeyed, also while something holds the run;
- *   <li>what somebody else has changed about the cluster is told, unless the step cannot be left in its midst;
- *   <li>a hold, a window or a limit keeps the run where it is;
- *   <li>on the way back, a step that has left no traces is passed over;
- *   <li>the step's handler is called.
+ * <li>An operator's request is applied, even while the run is on hold.
+ * <li>Unreported drift is reported, unless an uninterruptible step is in progress.
+ * <li>A hold, a window or a limit makes the run wait.
+ * <li>During a rollback, a step with nothing to undo is skipped.
+ * <li>The step's handler is called.
  * </ol>
  */
 sealed interface Claim {
@@ -31,28 +32,28 @@ sealed interface Claim {
             "Its plan cannot be read any more, so the run is stopped until that is fixed (./convoy status shows the"
                     + " problem)";
 
-    /** The step's handler is called. */
+    /** Calls the step's handler. */
     record Call(Prospect prospect) implements Claim {}
 
-    /** The run goes on from another state, and no handler is called for it. */
+    /** Changes the run's state without calling a handler. */
     record Move(RunState next, Actor by) implements Claim {}
 
-    /** Somebody has to know what was changed before the run goes on. */
+    /** Stops the run so that an operator can review the drift. */
     record Tell(List<Difference> changes, RunState next) implements Claim {}
 
-    /** The run stays where it is, and is looked at again soon. */
+    /** Makes the run wait at its current step and polls it again soon. */
     record Withhold(RunState.Waiting next) implements Claim {}
 
-    /** What somebody has asked for is not possible any more; the run goes on. */
+    /** Rejects an operator's request that is no longer possible. The run continues. */
     record Refuse(Actor by, String why) implements Claim {}
 
-    /** Nothing is to be done until somebody asks for it. */
+    /** Stops polling the run until an operator acts on it. */
     record Rest() implements Claim {}
 
     /**
-     * The first that applies.
+     * Returns the decision of the first rule that applies.
      *
-     * @param prospect empty where the run has ended, and where its plan cannot be read
+     * @param context empty if the run has ended or its plan cannot be read
      */
     static Claim decide(Run run, Optional<RunRequest> request, Optional<Prospect> prospect, Instant now) {
         if (run.state().isFinal()) {
@@ -96,7 +97,7 @@ sealed interface Claim {
         return new Withhold(at.waits(now.plus(ASKS_AGAIN_AFTER), reason));
     }
 
-    /** Where a run that has not ended stands. */
+    /** Returns the state of a run that has not ended. A pending run counts as being at its first step. */
     static Active position(Run run) {
         return run.state() instanceof RunState.Pending pending ? pending.started() : (Active) run.state();
     }

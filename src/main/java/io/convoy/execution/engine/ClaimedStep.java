@@ -12,10 +12,10 @@ import io.convoy.plan.model.Step;
 import java.util.Optional;
 
 /**
- * One call of a handler that has been claimed: its intent is on record, nothing is done yet.
+ * A handler call that a worker has claimed. The attempt is stored, but the handler has not been called yet.
  *
- * @param run as it was written by the claim; its epoch admits the one write that settles the call
- * @param memory read by the call, and to be kept as it leaves it
+ * @param run the run as the claim stored it; its epoch permits exactly one write, which settles the call
+ * @param memory the step memory, which the handler may change and which is stored afterwards
  */
 public record ClaimedStep(
         Run run,
@@ -28,7 +28,7 @@ public record ClaimedStep(
         Optional<String> confirmation,
         Optional<StepOverride> override) {
 
-    /** What is to be brought about: the step, or its undo on the way back. */
+    /** Returns the step to execute: the planned step, or its undo step during a rollback. */
     Step step() {
         return direction.selectStep(planned).orElseThrow();
     }

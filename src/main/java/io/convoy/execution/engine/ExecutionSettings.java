@@ -5,19 +5,19 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** How runs are carried out. */
+/** The configuration for executing runs. */
 @ConfigMapping(prefix = "convoy.execution")
 public interface ExecutionSettings {
 
-    /** Attempts at one step before the run needs attention. */
+    /** The number of attempts at one step before the run needs attention. */
     @WithDefault("5")
     int attempts();
 
-    /** Wait before the second attempt; it doubles with each further one. */
+    /** The delay before the second attempt. It doubles for each further attempt. */
     @WithDefault("5s")
     Duration firstRetry();
 
-    /** The longest wait between two attempts. */
+    /** The maximum delay between two attempts. */
     @WithDefault("5m")
     Duration longestRetry();
 

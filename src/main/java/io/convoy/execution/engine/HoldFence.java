@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 @ApplicationScoped
 public class HoldFence {
 
-    /** Any numbers that nobody else locks in this database. */
+    /** An arbitrary advisory lock key that nothing else in this database uses. */
     private static final long RULES = 0x636f6e766f79L;
 
     private static final long RETURN = RULES + 1;
@@ -30,21 +30,24 @@ public class HoldFence {
     }
 
     /**
-     * Called before a hold or the program is written: waits for steps that are beginning, and lets none begin until that is
-     * committed.
+     * Waits for steps that are starting, and blocks new ones until the transaction ends. Call this before writing a
+     * hold or the program.
      */
     @Transactional(TxType.MANDATORY)
     public void beforeRule() {
         lock("pg_advisory_xact_lock", RULES);
     }
 
-    /** Called before the rules are read for a step or a run: waits for those that are being committed. */
+    /** Waits for rule changes that are being committed. Call this before reading the rules for a step or a run. */
     @Transactional(TxType.MANDATORY)
     public void beforeBeginning() {
         lock("pg_advisory_xact_lock_shared", RULES);
     }
 
-    /** Called before those are counted that have passed their point of no return: one run after the other passes it. */
+    /**
+     * Makes runs pass their points of no return one at a time. Call this before counting the runs that have passed
+     * theirs.
+     */
     @Transactional(TxType.MANDATORY)
     public void beforeReturn() {
         lock("pg_advisory_xact_lock", RETURN);

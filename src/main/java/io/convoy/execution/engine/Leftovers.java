@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Works out from a run's record what it leaves behind. It does not read the cluster, which may be the reason for abandoning. */
+/**
+ * Determines what an abandoned run leaves behind, from its stored state only. The cluster is not read, because it may
+ * be unreachable.
+ */
 final class Leftovers {
 
     private static final Leftover LEASES = new Leftover(

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When the log tells next what a step waits for: after ten seconds, and then whenever it has lasted twice as long.
+ * Decides when to log a waiting step: after ten seconds, and then each time the wait has doubled.
  *
- * @param since when the attempt was begun
+ * @param startedAt when the attempt started
  */
 record LongWait(Instant since, Instant tellAt) {
 

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what a {@link Claim} is decided by, in the transaction that claims. */
+/** Reads the inputs of a {@link ClaimDecision} within the claim transaction. */
 final class LookAhead {
 
     private final RunStore store;
@@ -28,8 +28,8 @@ final class LookAhead {
     }
 
     /**
-     * Empty where the plan is there and cannot be read. One that is not there at all is no plan of a run that may go on: it is
-     * refused, unless somebody has {@code asked} for something else than going on.
+     * Reads the context for a run, or returns empty if its plan is unreadable. A missing plan causes an exception,
+     * unless an operator has requested a pause or rollback ({@code hasRequest}).
      */
     Optional<Prospect> of(Run run, boolean asked, Instant now) {
         return (asked ? plans.ifReadable(run) : undamaged(run)).map(plan -> of(run, plan, now));

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** How long work that takes longer than planned still needs, by what has been seen of it. Pure. */
+/** Extrapolates the remaining time of an overdue step from its progress so far. */
 final class OwnPace {
 
     private OwnPace() {}
 
-    /** Empty where nobody can say, because its progress is not measured or because it stands still. */
+    /** Returns the estimated remaining time, or empty if the step's progress is not measured or has stalled. */
     static Optional<Duration> left(PlannedStep planned, Attempt attempt, Instant now) {
         double done = attempt.progress().stream()
                 .flatMapToDouble(progress -> progress.fraction().stream())

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The step at which a run stands, and what speaks against going on with it now.
+ * A run's current step, and everything that may prevent it from proceeding now.
  *
- * @param earlier attempts at it in the present direction, the first one first
- * @param leftTraces whether it was begun on the way forward, so that there is something to take back
- * @param changes what somebody else has changed about the cluster, and nobody was told yet
- * @param withheld why the run may not go on now; empty where it may
+ * @param previousAttempts the attempts at the step in the current direction, oldest first
+ * @param attemptedForward whether the step was started going forwards, so that there may be something to undo
+ * @param unreportedDrift external changes to the cluster that the operator has not been notified of
+ * @param withholdReason why the run must wait; empty if it may proceed
  */
 record Prospect(
         ChangePlan plan,
@@ -29,7 +29,10 @@ record Prospect(
         changes = List.copyOf(changes);
     }
 
-    /** One that is under way is called again: it finds out from the cluster what it had begun. */
+    /**
+     * Returns the open attempt with the new epoch, or a new attempt if none is open. The handler of an open attempt
+     * reads from the cluster what it had already started.
+     */
     Attempt attempt(long epoch, Instant now) {
         return ahead.begun()
                 ? earlier.get(earlier.size() - 1).calledAt(epoch)
@@ -37,7 +40,7 @@ record Prospect(
                         .after(earlier);
     }
 
-    /** Whether nothing of the run has been begun before. */
+    /** Returns whether nothing has been attempted in this run yet. */
     boolean beginsTheRun() {
         return earlier.isEmpty() && !ahead.isWayBack() && plan.steps().indexOf(ahead.planned()) == 0;
     }

@@ -18,7 +18,10 @@ import jakarta.transaction.Transactional;
 import java.time.Clock;
 import java.util.List;
 
-/** Ends a run where it stands. Nothing is deleted; the monitors of leases restore their settings once the run is final. */
+/**
+ * Ends a run at its current step. Nothing is deleted; the lease monitors restore the original settings once the run is
+ * final.
+ */
 @ApplicationScoped
 public class RunAbandonment {
 
@@ -44,7 +47,7 @@ public class RunAbandonment {
         this.clock = clock;
     }
 
-    /** Works in every state that is not final, also when the plan cannot be read. */
+    /** Abandons a run in any state that is not final, even if its plan cannot be read. */
     @Transactional
     public Run abandon(RunId id, String reason, Actor by) {
         Run run = moves.lock(id);
@@ -66,7 +69,7 @@ public class RunAbandonment {
         return moves.abandon(run, reason, left.stream().map(Leftover::text).toList(), by);
     }
 
-    /** Lists what the run has left; empty unless it was abandoned. */
+    /** Lists what the run has left behind. The list is empty unless the run was abandoned. */
     @Transactional
     public List<Leftover> listLeftovers(Run run) {
         return run.state() instanceof RunState.Abandoned ? Leftover.listIn(noteStore.open(run.id())) : List.of();

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What every write of a run minds besides the run: holds, the retry policy and the audit. */
+/**
+ * Bundles the collaborators that a run's state changes need: start permissions, the retry policy, drift reporting,
+ * success listeners and the audit log.
+ */
 @Singleton
 public class RunGuards {
 
@@ -51,7 +54,10 @@ public class RunGuards {
                 .findFirst();
     }
 
-    /** What the permissions reckon with for a step that may not be interrupted. */
+    /**
+     * Returns the duration that the start permissions assume for an uninterruptible step with the given expected
+     * duration.
+     */
     Duration longest(Duration expected) {
         return permissions.stream()
                 .map(permission -> permission.longest(expected))
@@ -67,13 +73,15 @@ public class RunGuards {
         return settings.retryPolicy();
     }
 
-    /** Somebody is told, once, what somebody else has changed about the run's cluster. */
+    /** Marks drift as reported and writes it to the audit log, so that it is reported only once. */
     void tell(Run run, List<Difference> differences) {
         watch.told(run.id(), differences);
         audit(Actor.CONVOY, "cluster.changed", run, Map.of("differences", named(differences)));
     }
 
-    /** Whoever lets a run go on takes its cluster as it was told. */
+    /**
+     * Accepts all drift reported so far. An operator who continues a run thereby accepts the cluster's reported state.
+     */
     void accept(Run run, Actor by) {
         watch.known(run.id()).filter(known -> !known.told().isEmpty()).ifPresent(known -> {
             watch.accepted(run.id(), known.afterwards());

@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** The two transactions around every call of a handler: the claim before it and the settlement after it. */
+/** Runs the two transactions around every handler call: the claim before it and the settlement after it. */
 @ApplicationScoped
 public class RunLedger {
 
@@ -50,7 +50,10 @@ public class RunLedger {
         this.guards = guards;
     }
 
-    /** The next call to make; empty where there is none to make now, in which case the next look is already arranged. */
+    /**
+     * Claims the run's next handler call. Returns empty if there is nothing to call now; the next poll is then already
+     * scheduled, if one is needed.
+     */
     @Transactional
     public Optional<ClaimedStep> claim(FiredTrigger trigger, Instant now) {
         if (!triggers.lockForClaim(trigger)) {
@@ -84,7 +87,7 @@ public class RunLedger {
         return Optional.empty();
     }
 
-    /** Written once for each reason, however often it is asked again. */
+    /** Makes the run wait. Its state is written only when the reason changes, not on every poll. */
     private void hold(Run run, RunState.Waiting next, Instant now) {
         if (!run.state().reason().equals(next.reason())) {
             store.write(run, next, now);
@@ -126,7 +129,7 @@ public class RunLedger {
                 "longest", ahead.longest().toSeconds());
     }
 
-    /** Writes what came of the call, and arranges the next look. */
+    /** Stores the outcome of a handler call and schedules the next poll. */
     @Transactional
     public void settle(ClaimedStep work, Outcome outcome, Instant now) {
         Settlement settlement = Settlement.of(work, outcome, guards.retryPolicy(), now);
@@ -151,7 +154,7 @@ public class RunLedger {
                                 settlement.attempt().notes())));
     }
 
-    /** As long as the step lasts. */
+    /** Stores the step memory if it has changed, and deletes it when the step is done. */
     private void remember(ClaimedStep work, Outcome outcome) {
         Optional<String> kept = outcome instanceof Outcome.Done
                 ? Optional.empty()

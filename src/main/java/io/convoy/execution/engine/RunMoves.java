@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Moves of a run that people make, each with its audit entry and its trigger, in the caller's transaction. */
+/**
+ * Applies operators' commands to a run. Each command updates the run, its trigger and the audit log in the caller's
+ * transaction.
+ */
 @ApplicationScoped
 public class RunMoves {
 
@@ -51,7 +54,7 @@ public class RunMoves {
         return moved;
     }
 
-    /** Convoy goes on with it, by the word of somebody who has read where it stood. */
+    /** Continues a stopped run on an operator's command, which also accepts the drift reported so far. */
     Run drive(Run run, RunState next, String reason, Actor by) {
         triggers.schedule(run.id(), clock.instant());
         guards.accept(run, by);
@@ -68,7 +71,10 @@ public class RunMoves {
                 reason);
     }
 
-    /** Reads the run once the caller is serialised with its polls and with other operators. The run is polled soon afterwards. */
+    /**
+     * Serialises the caller with the run's polls and with other operators, and then reads the run. The run is polled
+     * soon afterwards.
+     */
     Run lock(RunId id) {
         if (store.count("id", id.value()) == 0) {
             throw Refusal.notFound("There is no run " + id);
@@ -77,13 +83,13 @@ public class RunMoves {
         return store.findRun(id).orElseThrow();
     }
 
-    /** Records a decision about the current step, and continues a run that stands still. */
+    /** Records an operator's decision about the current step, and continues the run if it is stopped. */
     Run decide(Run run, String act, Map<String, ?> details, Actor by) {
         guards.audit(by, act, run, details);
         return run.state() instanceof RunState.Active at && !at.isDriven() ? drive(run, at.goesOn(), "", by) : run;
     }
 
-    /** Ends the run at once. The outcome of a poll that is under way is refused by its epoch. */
+    /** Ends the run immediately. The outcome of a poll that is in progress is rejected because of its stale epoch. */
     Run abandon(Run run, String reason, List<String> left, Actor by) {
         triggers.remove(run.id());
         Run ended = store.write(run, new RunState.Abandoned("Abandoned by " + by + ": " + reason), clock.instant());

@@ -34,7 +34,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Lets an operator get a run past its current step: by a waiver, by marking it as done by hand, or by naming what will be lost. */
+/**
+ * Lets an operator get a run past its current step: by waiving an objection, by marking the step as done by hand, or by
+ * naming the data that will be lost.
+ */
 @ApplicationScoped
 public class RunOverrides {
 
@@ -61,15 +64,15 @@ public class RunOverrides {
     }
 
     /**
-     * What an override of the current step would have to name.
+     * The losses that an override of the current step must name.
      *
-     * @param liftsGuard true if the override only accepts these losses, and Convoy then carries the step out
+     * @param liftsGuard true if the override only accepts these losses, and Convoy then executes the step
      */
     public record Requirement(List<StepObjection> losses, boolean liftsGuard) {}
 
     /**
-     * Marks the current step, or its undo, as done by hand. If a guard objects, it accepts the named losses instead. The next poll
-     * obeys it, after holds and guards have been checked again.
+     * Marks the current step, or its undo, as done by hand. If a guard objects, this accepts the named losses instead.
+     * The next poll applies the override, after checking holds and guards again.
      */
     @Transactional
     public Run override(RunId id, StepId step, Set<String> lose, String reason, Actor by) {
@@ -92,7 +95,7 @@ public class RunOverrides {
                 by);
     }
 
-    /** Leaves clients, groups or tables to which the current step objects out of the run's checks. */
+    /** Excludes clients, groups or tables to which the current step objects from the run's checks. */
     @Transactional
     public Run waive(RunId id, Set<String> names, String reason, Actor by) {
         Run run = lockActive(id);
@@ -118,7 +121,7 @@ public class RunOverrides {
         return moves.decide(run, "step.waived", details(position, waived, reason), by);
     }
 
-    /** Tells what an override of the run's current step has to name; empty if there is no step to override. */
+    /** Returns what an override of the run's current step must name, or empty if there is no step to override. */
     @Transactional
     public Optional<Requirement> findRequirement(Run run) {
         return plans.ifReadable(run)

@@ -23,16 +23,15 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Takes one look at a run.
+ * Executes one poll of a run.
  *
  * <ol>
- *   <li>Claim, in one transaction: obey a standing request or hold, find the step, write the intent. The run's epoch grows.
- *   <li>Check the deletion guards and call the handler, in no transaction.
- *   <li>Settle, in one transaction: the outcome, the run's new state, the audit entry and the next trigger.
- * </ol>
- *
- * A crash between 1 and 3 leaves an open attempt: the next look calls the handler again, which finds out from the cluster what
- * had been begun. A worker that slept through a takeover is refused at 3 by the epoch.
+ * <li>Claim, in one transaction: apply a pending request or hold, find the step and store the attempt. This increments
+ * the run's epoch.
+ * <li>Check the deletion guards and call the handler, outside any transaction.
+ * <li>Settle, in one transaction: store the outcome, the run's new state, the audit entry and the next trigger.
+ * </ol> A crash between 1 and 3 leaves an open attempt. The next poll calls the handler again, which reads from the
+ * cluster what had been started. If another worker has taken over meanwhile, the stale epoch makes step 3 fail.
  */
 @ApplicationScoped
 public class Runner {
@@ -83,8 +82,8 @@ public class Runner {
     }
 
     /**
-     * The one place that catches everything: a handler's exception is a failed look, not the end of the run. What Convoy's own
-     * database could not do is no attempt of the step at all: the look is lost, and taken again.
+     * Calls the handler and turns any exception into an outcome, so that it fails the poll and not the run. Only
+     * failures of Convoy's own database are rethrown: they do not count against the step, and the poll is repeated.
      */
     private Outcome call(ClaimedStep work) {
         try {

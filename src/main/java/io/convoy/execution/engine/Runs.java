@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What people and the admission ask of runs. */
+/** Starts, queries and controls runs on behalf of operators and admission. */
 @ApplicationScoped
 public class Runs {
 
@@ -45,7 +45,7 @@ public class Runs {
         this.clock = clock;
     }
 
-    /** Begins a run in the caller's transaction; a cluster is in one run at a time. */
+    /** Starts a run in the caller's transaction. A cluster can have only one active run. */
     @Transactional
     public Run start(ClusterName cluster, String wave, int planRevision, Digest planDigest, Actor by) {
         store.activeRun(cluster).ifPresent(running -> {
@@ -64,19 +64,19 @@ public class Runs {
         return store.findRun(id);
     }
 
-    /** All runs, the newest first. */
+    /** Returns all runs, newest first. */
     @Transactional
     public List<Run> all() {
         return store.listRuns();
     }
 
-    /** The newest of those that have moved their cluster. */
+    /** Returns the most recent successful runs, newest first. */
     @Transactional
     public List<Run> succeeded(int most) {
         return store.succeededRuns(most);
     }
 
-    /** The newest run of each cluster. */
+    /** Returns the latest run of each cluster. */
     @Transactional
     public Map<ClusterName, Run> latest() {
         return store.latestRuns();
@@ -87,13 +87,13 @@ public class Runs {
         return store.latestRun(cluster);
     }
 
-    /** Whether the run has begun to pass its plan's point of no return, or has passed it. */
+    /** Returns whether the run has started or completed its plan's point of no return. */
     @Transactional
     public boolean hasPassedReturn(Run run) {
         if (!(run.state() instanceof Active at)) {
             return false;
         }
-        // One whose plan cannot be read counts as if it had: a limit is rather kept than exceeded.
+        // A run with an unreadable plan counts as past that point, so that a limit is never exceeded.
         return plans.ifReadable(run).map(plan -> hasPassedReturn(run, plan, at)).orElse(true);
     }
 
@@ -104,7 +104,7 @@ public class Runs {
                 .isPresent();
     }
 
-    /** Whether the step at which it stands has a question for a person. */
+    /** Returns whether the run's current step asks an operator for an answer. */
     @Transactional
     public boolean asksPerson(Run run) {
         return run.state() instanceof Active at
@@ -114,7 +114,7 @@ public class Runs {
                         .isPresent();
     }
 
-    /** What the run's current step waits for the operator to do. */
+    /** Returns the action that the run's current step needs from the operator, if any. */
     @Transactional
     public Optional<OperatorRequest> findRequest(Run run) {
         return run.state() instanceof Active at
@@ -130,7 +130,7 @@ public class Runs {
                 .findFirst();
     }
 
-    /** Grows with every move of any run. */
+    /** Returns a counter that increases with every write to any run. */
     @Transactional
     public long moves() {
         return store.epochs();
@@ -141,14 +141,14 @@ public class Runs {
         return store.activeRuns();
     }
 
-    /** A run with each of its steps and attempts. */
+    /** Returns a run with all its steps and attempts. */
     @Transactional
     public RunReport report(RunId id) {
         Run run = existing(id);
         return RunReport.of(run, plans.planOf(run), store.attempts(id));
     }
 
-    /** The steps that are planned for the run; none where its plan cannot be read. */
+    /** Returns the run's planned steps, or an empty list if its plan cannot be read. */
     @Transactional
     public List<RunReport.StepReport> steps(Run run) {
         return plans.ifReadable(run)
@@ -156,7 +156,7 @@ public class Runs {
                 .orElse(List.of());
     }
 
-    /** The newest first. */
+    /** Returns the cluster's runs, newest first. */
     @Transactional
     public List<Run> of(ClusterName cluster) {
         return store.runsOf(cluster);
@@ -167,7 +167,7 @@ public class Runs {
         return pause(id, "", by);
     }
 
-    /** Stops the run at its next safe point; one that stands already is left as it is. */
+    /** Stops the run at its next safe point. A run that is already paused is left unchanged. */
     @Transactional
     public Run pause(RunId id, String reason, Actor by) {
         Run run = existing(id);
@@ -215,7 +215,7 @@ public class Runs {
         return rollBack(id, "", by);
     }
 
-    /** Turns the run round; refused once the plan's point of no return is passed. */
+    /** Starts a rollback. The request is rejected once the run has passed its point of no return. */
     @Transactional
     public Run rollBack(RunId id, String reason, Actor by) {
         Run run = existing(id);
@@ -231,7 +231,7 @@ public class Runs {
         return moves.drive(run, ((Active) run.state()).rollBack(), reason, by);
     }
 
-    /** Answers the gate of a step, or of its undo when the run is on its way back. */
+    /** Answers the gate of a step or, during a rollback, of its undo step. */
     @Transactional
     public void confirm(RunId id, StepId step, String comment, Actor by) {
         Run run = existing(id);

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * What an outcome means for the run: decided here, written by {@link RunLedger}.
+ * The effect of a handler's outcome on the run. This record only computes it; {@link RunLedger} stores it.
  *
- * @param noteworthy the act for the audit, where something was decided or ended
+ * @param auditAction the action to write to the audit log; empty if the poll has nothing to record
  */
 public record Settlement(RunState state, Attempt attempt, Optional<String> noteworthy) {
 
@@ -82,7 +82,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> notew
                 .orElseGet(() -> new Settlement(at(work).waits(until, detail), attempt, Optional.empty()));
     }
 
-    /** It goes on being watched; somebody is told once. */
+    /** Keeps polling a stalled step, and reports the stall only once. */
     private static Settlement stalled(ClaimedStep work, Attempt attempt, Instant until, String detail, Duration still) {
         String reason = "No progress for " + DurationWords.of(still.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
         Optional<String> told = attempt.stalled() ? Optional.empty() : Optional.of("step.stalled");
@@ -114,14 +114,20 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> notew
                 .orElseGet(() -> gaveUp(work, failed.reason(), now));
     }
 
-    /** Where nothing is measured, a step that remembers something else each time could fail for ever. */
+    /**
+     * Returns whether a retry is within the step's time limit. Without this limit, a step with unmeasured progress
+     * whose memory changes on every attempt would be retried forever.
+     */
     private static boolean hasTimeLeft(ClaimedStep work, Setbacks setbacks, Instant now) {
         Instant begun = setbacks.countedFrom(work.attempt().startedAt());
         return setbacks.furthest().isPresent()
                 || Duration.between(begun, now).compareTo(work.planned().limit()) <= 0;
     }
 
-    /** Whoever lets it go on grants it a fresh round of attempts. */
+    /**
+     * Stops the run for an operator's attention. The failure counters are reset, so that a retry gets the full number
+     * of attempts.
+     */
     private static Settlement gaveUp(ClaimedStep work, String reason, Instant now) {
         Attempt attempt = work.attempt().with(Setbacks.NONE).ended(Result.FAILED, List.of(reason), now);
         return new Settlement(at(work).gaveUp(reason), attempt, Optional.of("step.gave-up"));

@@ -6,18 +6,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tells work that goes slowly from work that does not go: only of steps whose progress is measured. Pure. */
+/** Distinguishes a stalled step from a slow one. Only steps with measured progress can be detected as stalled. */
 final class Stall {
 
-    /** Shorter pauses are nothing unusual: a compaction, a restart, a throttle. */
+    /**
+     * The shortest time without progress that counts as a stall. Compactions, restarts and throttles often cause
+     * shorter pauses.
+     */
     private static final Duration SHORTEST = Duration.ofMinutes(5);
 
-    /** Of what the step is expected to take, so much must show some progress. */
+    /** A step must show progress within its expected duration divided by this number. */
     private static final int PARTS = 10;
 
     private Stall() {}
 
-    /** For how long the attempt has stood still, where that is longer than such a step should. */
+    /** Returns how long the attempt has made no progress, or empty if that is within the step's threshold. */
     static Optional<Duration> of(PlannedStep planned, Attempt attempt, Instant now) {
         boolean measured = attempt.progress()
                 .filter(progress -> progress.fraction().isPresent())

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Every kind of step with its handler. Cannot be made while a kind has none, or two. */
+/** Maps each step type to its handler. Construction fails if a type has no handler or more than one. */
 @Startup
 @Singleton
 class StepHandlers {
@@ -50,7 +50,7 @@ class StepHandlers {
         return new StepHandlers(handlers);
     }
 
-    @SuppressWarnings("unchecked") // the map holds each handler under its own step type
+    @SuppressWarnings("unchecked") // The map holds each handler under its own step type.
     Outcome advance(Step step, StepContext context, JsonMemory memory) {
         StepHandler<Step, Record> handler = (StepHandler<Step, Record>) byType.get(step.getClass());
         if (handler == null) {

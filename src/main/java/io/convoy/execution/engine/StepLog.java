@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Tells in the log how steps end, and what those wait for that take long. */
+/** Logs how steps end, and what long-running steps are waiting for. */
 final class StepLog {
 
     private static final Logger LOG = Logger.getLogger(StepLog.class);
@@ -72,7 +72,10 @@ final class StepLog {
         }
     }
 
-    /** What strangers said comes on further lines, and may hold what no log should. */
+    /**
+     * Returns the first line of a reason. Further lines quote external systems and may contain data that must not be
+     * logged.
+     */
     private static String firstLine(String reason) {
         return reason.lines().findFirst().orElse("");
     }

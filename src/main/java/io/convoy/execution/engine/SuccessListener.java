@@ -3,7 +3,10 @@ package io.convoy.execution.engine;
 import io.convoy.execution.run.Run;
 import io.convoy.plan.model.ChangePlan;
 
-/** Is told when a run has taken its last step, in the transaction that records it and before that transaction's audit entries. */
+/**
+ * Is notified when a run completes its last step. It is called in the transaction that stores the success, before that
+ * transaction's audit entries are written.
+ */
 public interface SuccessListener {
 
     void onSuccess(Run run, ChangePlan plan);

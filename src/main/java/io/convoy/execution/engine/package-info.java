@@ -1,4 +1,7 @@
-/** Takes one look at a run: claim, call, settle. Its doors are {@link Runner} and {@link Runs}. */
+/**
+ * Polls runs (claim, call the handler, settle) and applies operators' commands to them. Start with {@link RunPoller}
+ * and {@link RunService}.
+ */
 @NullMarked
 package io.convoy.execution.engine;
 

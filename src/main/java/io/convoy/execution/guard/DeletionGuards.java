@@ -27,7 +27,7 @@ public class DeletionGuards {
                 .toList();
     }
 
-    /** Returns the outcome of the first guard that does not let the step act. */
+    /** Returns the outcome of the first guard that blocks the step, or empty if the step may proceed. */
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         boolean isGuarded = false;
         for (DeletionGuard guard : guards) {
@@ -36,7 +36,7 @@ public class DeletionGuards {
             if (risk.isEmpty() || isAccepted(risk.get(), context.notes())) {
                 continue;
             }
-            // This verdict stands if the guard throws or only waits.
+            // This verdict remains stored if the guard throws or only waits.
             keepVerdict(position, context, List.of(risk.get()));
             Optional<Outcome> obstacle = guard.check(step, position, context);
             if (obstacle.isPresent()) {
@@ -55,7 +55,10 @@ public class DeletionGuards {
         return Optional.empty();
     }
 
-    /** Lists the losses that an override of the step has to name: those of the latest poll, or every risk if there was none. */
+    /**
+     * Lists the losses that an override of the step must name: those found in the latest poll, or every possible loss
+     * if the step has not been polled yet.
+     */
     public List<StepObjection> listUnacceptedLosses(Step step, Position position, RunNotes notes) {
         return notes.find(GuardVerdict.key(position), GuardVerdict.class)
                 .map(verdict -> verdict.losses().stream())

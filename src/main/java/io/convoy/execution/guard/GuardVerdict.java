@@ -5,9 +5,9 @@ import io.convoy.execution.run.Position;
 import java.util.List;
 
 /**
- * What the guards said at the latest poll of a step. An override is decided by it.
+ * The result of the deletion guards in a step's latest poll, against which an override is validated.
  *
- * @param losses what an override has to name; empty if every guard let the step act
+ * @param losses the losses that an override must name; empty if all guards passed
  */
 record GuardVerdict(List<StepObjection> losses) {
 

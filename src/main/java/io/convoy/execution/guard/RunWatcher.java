@@ -6,14 +6,14 @@ import io.convoy.execution.run.StepContext;
 import java.util.Optional;
 
 /**
- * Observes a cluster across several steps of a run, and warns the operator without stopping the step. Use it where a stop would prolong
- * the harm.
+ * Observes a cluster across several steps of a run, and warns the operator without stopping the step. Use a watcher
+ * where stopping would prolong the harm.
  */
 public interface RunWatcher {
 
     /**
-     * Called after every poll, forwards and back, so it must be cheap where it does not apply and limit how often it reads the cluster.
-     * It keeps what it has seen in the run's notes.
+     * Checks the cluster after every poll, including during rollbacks. An implementation must be cheap when it does not
+     * apply, must limit how often it reads the cluster, and stores its observations in the run's notes.
      *
      * @return the outcome of {@link StepObjections#raise}
      */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** Adds the warning of a {@link RunWatcher} to a step that is under way. */
+/** Adds the warnings of the {@link RunWatcher}s to the outcome of a step that is in progress. */
 @Singleton
 public class RunWatchers {
 
@@ -22,7 +22,10 @@ public class RunWatchers {
         this.watchers = List.copyOf(watchers);
     }
 
-    /** A waiting step keeps its progress and its poll interval. Any other outcome either ends the step or calls the operator already. */
+    /**
+     * Adds a warning to a waiting outcome, keeping its progress and poll interval. Other outcomes are returned
+     * unchanged, because they either end the step or already alert the operator.
+     */
     public Outcome addWarnings(Outcome outcome, Position position, StepContext context) {
         Outcome result = outcome;
         for (RunWatcher watcher : watchers) {
@@ -39,7 +42,10 @@ public class RunWatchers {
         return result;
     }
 
-    /** The handler has acted already, so its outcome must be stored whatever becomes of a watcher. */
+    /**
+     * Calls a watcher and logs any exception. The handler has already acted, so its outcome must be stored even if a
+     * watcher fails.
+     */
     private static Optional<Outcome> watch(RunWatcher watcher, Position position, StepContext context) {
         try {
             return watcher.watch(position, context);

@@ -22,7 +22,8 @@ public final class StepObjections {
     private StepObjections() {}
 
     /**
-     * Returns the wait for the objections that still stand, with the commands that overrule them; empty if none stands.
+     * Returns an outcome that waits on the objections that have not been overruled and lists the commands to overrule
+     * them. Returns empty if none remains.
      *
      * @param summary what is wrong, and how to correct it without overruling anything
      */
@@ -53,7 +54,7 @@ public final class StepObjections {
                 checkAgainAfter));
     }
 
-    /** Tells whether the inventory or an operator has waived this name, for example {@code table:shop.carts}. */
+    /** Returns whether the inventory or an operator has waived this name, for example {@code table:shop.carts}. */
     public static boolean isWaived(StepContext context, String name) {
         return isOverruled(context, StepObjection.Kind.WAIVABLE, name);
     }
@@ -80,7 +81,7 @@ public final class StepObjections {
         return Waiver.find(context.notes(), kind, name).isPresent();
     }
 
-    /** The inventory can change later, so the evidence keeps each of its waivers that a check has used. */
+    /** Adds an inventory waiver that a check has used to the evidence, because the inventory can change later. */
     private static void recordInventoryWaiver(StepContext context, String name, String reason) {
         context.notes()
                 .measure(
@@ -94,7 +95,10 @@ public final class StepObjections {
                                 List.of("The checks left " + name + " out.")));
     }
 
-    /** Clients choose their own names, so a name must stay text when the command is pasted into a shell. */
+    /**
+     * Quotes the names for a shell. Clients choose their own names, so a name must not be interpreted when the command
+     * is pasted.
+     */
     private static String quoteNames(Stream<StepObjection> objections, String prefix) {
         return objections
                 .map(StepObjection::name)

@@ -5,9 +5,15 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StepContext;
 import java.util.Optional;
 
-/** Holds a step back for a reason that is no loss of data. It is checked in the same poll as the handler, before the guards. */
+/**
+ * Delays a step for a reason other than data loss. Preconditions are checked in every poll, before the deletion guards
+ * and the handler.
+ */
 public interface StepPrecondition {
 
-    /** Returns the wait; empty if the step may act. It is not asked for a step that was done by hand. */
+    /**
+     * Returns a waiting outcome, or empty if the step may proceed. This method is not called for a step that was marked
+     * as done by hand.
+     */
     Optional<Outcome> check(Position position, StepContext context);
 }

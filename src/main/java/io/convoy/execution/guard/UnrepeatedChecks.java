@@ -7,7 +7,10 @@ import io.convoy.plan.model.Step;
 import io.convoy.plan.model.TwoClusterStep;
 import java.util.Optional;
 
-/** Checks that protect data and that no {@link DeletionGuard} repeats. An override of one has to name what it puts at risk. */
+/**
+ * Describes the risk of skipping a check that protects data and that no {@link DeletionGuard} repeats. An override of
+ * such a step must name that risk.
+ */
 public final class UnrepeatedChecks {
 
     private UnrepeatedChecks() {}

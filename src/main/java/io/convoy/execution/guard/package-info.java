@@ -1,4 +1,7 @@
-/** Repeats proofs before data is deleted, and lets operators waive named objections. Begin with {@link DeletionGuard}. */
+/**
+ * Repeats safety proofs before data is deleted, and lets operators waive named objections. Start with {@link
+ * DeletionGuard}.
+ */
 @NullMarked
 package io.convoy.execution.guard;
 

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** What the clients of clusters in runs have felt: a sample a minute for the last day, one in ten minutes before. */
+/**
+ * Stores the client latencies observed during runs: one sample per minute for the last day, and one per ten minutes
+ * before that.
+ */
 @ApplicationScoped
 public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.Key> {
 
@@ -26,10 +29,13 @@ public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.K
         this.runs = runs;
     }
 
-    /** What was felt at a moment. */
+    /** The client latency at one point in time. */
     public record Sample(Instant at, ClientLatency latency) {}
 
-    /** In their order; where there are more than {@code most}, the worst of each stretch of time. */
+    /**
+     * Returns a run's samples in time order. If there are more than {@code maxSamples}, they are grouped into buckets
+     * and the worst of each is returned.
+     */
     @Transactional
     public List<Sample> of(RunId run, int most) {
         List<Sample> all = list("run = ?1 order by at", run.value()).stream()
@@ -47,7 +53,7 @@ public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.K
         return worst;
     }
 
-    /** The one from before the run had changed much. */
+    /** Returns the run's first sample, which serves as the baseline. */
     @Transactional
     public Optional<Sample> first(RunId run) {
         return find("run = ?1 order by at", run.value()).firstResultOptional().map(LatencyRow::sample);
@@ -60,7 +66,7 @@ public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.K
                 .map(LatencyRow::sample);
     }
 
-    /** Runs that go on and have no sample of this minute, whichever Convoy takes them. */
+    /** Returns the active runs for which no instance has stored a sample in this minute. */
     @Transactional
     List<Run> due(Instant minute) {
         Set<UUID> sampled = list("at", minute).stream().map(row -> row.run).collect(Collectors.toSet());
@@ -72,13 +78,13 @@ public class Latencies implements PanacheRepositoryBase<LatencyRow, LatencyRow.K
     @Transactional
     void keep(RunId run, Instant minute, ClientLatency latency) {
         LatencyRow.Key key = new LatencyRow.Key(run.value(), minute);
-        // Another Convoy may have been quicker.
+        // Another instance may have stored this sample already.
         if (findByIdOptional(key).isEmpty()) {
             persist(new LatencyRow(key, latency));
         }
     }
 
-    /** Of what is older, one sample in ten minutes stays. */
+    /** Deletes the samples before the cutoff, except for one in every ten minutes. */
     @Transactional
     void thin(Instant before) {
         delete("at < ?1 and mod(extract(minute from at), 10) <> 0", before);

@@ -23,14 +23,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Asks the clusters in runs every minute what their clients feel; less often where more than 48 move. */
+/**
+ * Samples the client latency of each cluster with an active run once a minute, or less often if more than 48 runs are
+ * active.
+ */
 @ApplicationScoped
 class LatencyMonitor {
 
     private static final Logger LOG = Logger.getLogger(LatencyMonitor.class);
     private static final Duration WHOLE = Duration.ofDays(1);
 
-    /** They take threads that answer requests otherwise, and a silent cluster keeps one for long. */
+    /** Sampling shares its threads with HTTP requests, and an unresponsive cluster blocks a thread for a long time. */
     private static final int AT_ONCE = 8;
 
     private final LatencyTurns turns = new LatencyTurns();
@@ -49,7 +52,7 @@ class LatencyMonitor {
         this.probes = probes;
         this.latencies = latencies;
         this.inventory = inventory;
-        this.tasks = background.tasks("Keeping the client latencies of run");
+        this.tasks = background.tasks("Sampling the client latency of run");
         this.clock = clock;
     }
 
@@ -75,7 +78,7 @@ class LatencyMonitor {
                     .findFirst()
                     .flatMap(probe -> probe.latency(cluster));
         } catch (RuntimeException e) {
-            LOG.debugf(e, "Convoy cannot see what the clients of cluster %s feel", cluster.name());
+            LOG.debugf(e, "Convoy cannot read the client latency of cluster %s", cluster.name());
             return Optional.empty();
         }
     }

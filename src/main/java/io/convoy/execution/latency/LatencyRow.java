@@ -18,7 +18,7 @@ import java.util.UUID;
 @IdClass(LatencyRow.Key.class)
 class LatencyRow {
 
-    /** One sample of a run in each minute. */
+    /** The primary key: a run has at most one sample per minute. */
     record Key(UUID run, Instant at) implements Serializable {}
 
     @Id
@@ -33,11 +33,11 @@ class LatencyRow {
     @Column(name = "p99_micros")
     long p99Micros;
 
-    /** A second. */
+    /** Requests per second. */
     @Column
     double requests;
 
-    /** A second. */
+    /** Failed requests per second. */
     @Column
     double failures;
 

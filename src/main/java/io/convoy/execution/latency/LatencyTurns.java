@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Whose cluster is asked next: each once a minute at most, whether it answers or not, and those first that have waited longest. */
+/**
+ * Chooses which runs to sample next, starting with those that have waited longest. A run is chosen at most once a
+ * minute, whether or not its cluster responds.
+ */
 final class LatencyTurns {
 
     private static final Duration FORGOTTEN = Duration.ofDays(1);

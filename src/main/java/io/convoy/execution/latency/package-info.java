@@ -1,4 +1,7 @@
-/** Samples what the clients of clusters in runs feel, and keeps it for whoever looks at the run. Its door is {@link Latencies}. */
+/**
+ * Samples and stores the client latency of clusters with active runs, for display with the run. Start with {@link
+ * LatencyStore}.
+ */
 @NullMarked
 package io.convoy.execution.latency;
 

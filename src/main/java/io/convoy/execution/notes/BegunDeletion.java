@@ -4,8 +4,8 @@ import io.convoy.base.StepId;
 import java.time.Instant;
 
 /**
- * Records that a step's handler has ordered a deletion that cannot be taken back. From then on the nodes go down, which a guard must
- * not take for a failure.
+ * A run note that records that a step's handler has ordered an irreversible deletion. The nodes go down afterwards,
+ * which a guard must not treat as a failure.
  */
 public record BegunDeletion(Instant at) {
 

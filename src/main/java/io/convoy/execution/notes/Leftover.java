@@ -3,17 +3,17 @@ package io.convoy.execution.notes;
 import java.util.List;
 
 /**
- * One thing that an abandoned run leaves to the operator.
+ * An item that an abandoned run leaves for the operator to handle.
  *
- * @param step the id of the step that it belongs to
+ * @param step the id of the step to which the item belongs
  */
 public record Leftover(Kind kind, String step, String text) {
 
     private static final String KEY = "leftovers";
 
-    /** What the operator has to do about it. */
+    /** The kind of leftover, which determines what the operator has to do. */
     public enum Kind {
-        /** Data whose other copy was not proven. It must not be deleted. */
+        /** Data whose second copy was not verified. It must not be deleted. */
         UNPROVEN,
         /** Nodes that the run ordered and did not delete. */
         NODES,
@@ -21,7 +21,7 @@ public record Leftover(Kind kind, String step, String text) {
         INTERRUPTED,
         /** A change that is still in effect. */
         IN_EFFECT,
-        /** A step that was not begun. */
+        /** A step that was not started. */
         NOT_DONE,
         /** A temporary setting that Convoy restores by itself. */
         RELEASED
@@ -33,7 +33,7 @@ public record Leftover(Kind kind, String step, String text) {
         notes.keep(KEY, new Stored(leftovers));
     }
 
-    /** Lists what the run has left; empty unless it was abandoned. */
+    /** Lists what the run has left behind. The list is empty unless the run was abandoned. */
     public static List<Leftover> listIn(RunNotes notes) {
         return notes.find(KEY, Stored.class).map(Stored::leftovers).orElse(List.of());
     }

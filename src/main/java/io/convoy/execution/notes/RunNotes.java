@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records that last as long as their run, for example the end offsets that one step proved and a later step compares.
+ * A key-value store for records that last for a whole run, such as the end offsets that one step verifies and a later
+ * step compares.
  *
- * <p>A change is stored together with the outcome of the present poll, whatever that outcome is. A crash during the poll loses it, so
- * a note that must exist before an effect is kept one poll earlier. A component that is added to a stored record must be an {@code
- * Optional}.
+ * <p>Changes are stored together with the outcome of the current poll, whatever that outcome is. A crash during the
+ * poll loses them, so a note that must exist before an action has to be written one poll earlier. A component that is
+ * added to a stored record must be an {@code Optional}.
  */
 public interface RunNotes {
 
@@ -18,12 +19,12 @@ public interface RunNotes {
     /** Lists the notes whose keys start with the prefix, ordered by key. */
     <N extends Record> List<N> findAll(String prefix, Class<N> type);
 
-    /** Stores the note in place of an earlier one with that key. */
+    /** Stores the note, replacing any note with the same key. */
     void keep(String key, Record note);
 
     void forget(String key);
 
-    /** Adds a measurement to the run's evidence, in place of an earlier one with that key. */
+    /** Adds a measurement to the run's evidence, replacing any measurement with the same key. */
     default void measure(String key, Measurement measurement) {
         keep(Measurement.PREFIX + key, measurement);
     }

@@ -8,7 +8,7 @@ package io.convoy.execution.notes;
  */
 public record StepObjection(Kind kind, String name, String detail) {
 
-    /** What continuing would mean. */
+    /** The consequence of continuing despite the objection. */
     public enum Kind {
         /** Acknowledged data is deleted, or may be. Only an override that names it lets the step continue. */
         LOSS,
@@ -20,7 +20,10 @@ public record StepObjection(Kind kind, String name, String detail) {
         return new StepObjection(Kind.LOSS, type + ":" + name, detail);
     }
 
-    /** The type is {@code client}, {@code group}, {@code table} or {@code transactions}, as in the inventory. */
+    /**
+     * Creates an objection that can be waived. The type is {@code client}, {@code group}, {@code table} or {@code
+     * transactions}, as in the inventory.
+     */
     public static StepObjection waivable(String type, String name, String detail) {
         return new StepObjection(Kind.WAIVABLE, type + ":" + name, detail);
     }

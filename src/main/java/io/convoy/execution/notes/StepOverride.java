@@ -6,11 +6,15 @@ import java.util.Optional;
 /**
  * An operator's statement that a step, or its undo, was done by hand.
  *
- * @param applied whether the step has ended by it; a poll that was already under way may finish the step first
+ * @param applied whether this override ended the step; a poll that was already in progress may finish the step first
  */
 public record StepOverride(String reason, String by, boolean applied) {
 
-    /** The direction is {@code FORWARD} or {@code BACK}. */
+    /**
+     * Returns the override of a step, if any.
+     *
+     * @param direction {@code FORWARD} or {@code BACK}
+     */
     public static Optional<StepOverride> find(RunNotes notes, StepId step, String direction) {
         return notes.find(key(step, direction), StepOverride.class);
     }

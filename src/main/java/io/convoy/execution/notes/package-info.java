@@ -1,4 +1,7 @@
-/** What a run keeps across its steps: proofs, measurements and the decisions of operators. Begin with {@link RunNotes}. */
+/**
+ * The data that a run stores across its steps: proofs, measurements and operators' decisions. Start with {@link
+ * RunNotes}.
+ */
 @NullMarked
 package io.convoy.execution.notes;
 

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One attempt at one step: written as an intent before anything is done, completed by its outcome.
+ * One attempt at one step. It is stored before the handler acts, and updated with each outcome.
  *
- * @param number one-based among the attempts at this step in this direction
+ * @param number the one-based position among the attempts at this step in this direction
  * @param epoch the run's epoch when the handler was last called
- * @param result empty while it is under way
- * @param movedAt when its progress was last seen to be another than before; when it was begun, at first
- * @param stalled whether it has not moved for so long that somebody was told
- * @param setbacks what has gone wrong since the step last got on, in earlier attempts too
- * @param notes evidence of a success, or the reason of a failure
+ * @param result empty while the attempt is in progress
+ * @param movedAt when the progress last changed; initially the start time
+ * @param stalled whether a stall has been reported since the progress last changed
+ * @param setbacks the failures since the step last made progress, including those of earlier attempts
+ * @param notes the evidence of a success, or the reason for a failure
  */
 public record Attempt(
         StepId step,
@@ -79,7 +79,7 @@ public record Attempt(
                 setbacks.lookTaken());
     }
 
-    /** Somebody is told that it does not move. */
+    /** Returns a copy that records that the attempt's stall has been reported. */
     public Attempt stalling() {
         return new Attempt(
                 step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, true, setbacks);
@@ -106,12 +106,15 @@ public record Attempt(
                 step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, stalled, present);
     }
 
-    /** As the next one after these. */
+    /** Returns a copy with the failure counters of the last of the previous attempts, if any. */
     public Attempt after(List<Attempt> earlier) {
         return earlier.isEmpty() ? this : with(earlier.get(earlier.size() - 1).setbacks);
     }
 
-    /** What this attempt asks of the operator, unless the run has since stopped or waits for another reason, such as a hold. */
+    /**
+     * Returns what this attempt needs from the operator, or empty if the run has since stopped or waits for another
+     * reason, such as a hold.
+     */
     public Optional<OperatorRequest> findRequest(RunState state) {
         return progress.filter(last -> isOpen() && state.isDriven())
                 .filter(last ->

@@ -4,15 +4,16 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
 import java.util.List;
 
-/** Looks at clusters in runs for what somebody else has changed about them. */
+/** Detects drift: changes that were made to a cluster outside its run. */
 public interface ChangeProbe {
 
-    /** Whether it knows what such a plan makes of its cluster. */
+    /** Returns whether this probe can derive the expected cluster state from the plan. */
     boolean watches(ChangePlan plan);
 
     /**
-     * What is not as the plan and its steps so far make it. Whatever the steps under way may bring about is no difference, and
-     * neither is a node that is down. Thrown where the cluster cannot be seen: nothing is known then.
+     * Returns the differences between the cluster and the state that the completed steps should have produced. Possible
+     * effects of the current step and nodes that are down do not count. Throws an exception if the cluster cannot be
+     * read.
      */
     List<Difference> differences(Cluster cluster, Position at);
 }

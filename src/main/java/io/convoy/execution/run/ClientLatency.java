@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How long the clients of a cluster wait for its answers, as its nodes have measured it in the last minutes.
+ * The request latency of a cluster's clients, as measured by its nodes over the last few minutes.
  *
- * @param median half of the requests were answered sooner
- * @param p99 99 of 100 requests were answered sooner, on the slowest node
- * @param requests a second
- * @param failures a second: too late, or with too few replicas
+ * @param median the median latency
+ * @param p99 the 99th percentile on the slowest node
+ * @param requests requests per second
+ * @param failures requests per second that timed out or found too few replicas
  */
 public record ClientLatency(Duration median, Duration p99, double requests, double failures) {
 
-    /** Fewer requests a second than this say nothing of what clients feel. */
+    /** The request rate below which a latency measurement is not meaningful. */
     private static final double FEWEST = 0.1;
 
-    /** What several nodes, or kinds of requests, say together; empty where nobody has asked them for anything. */
+    /** Combines the latencies of several nodes or request types. Returns empty if none of them has enough traffic. */
     public static Optional<ClientLatency> of(Collection<ClientLatency> parts) {
         List<ClientLatency> busy =
                 parts.stream().filter(part -> part.requests >= FEWEST).toList();

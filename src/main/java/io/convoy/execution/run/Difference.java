@@ -5,17 +5,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Something about a cluster in a run that neither its plan nor the steps taken so far explain.
+ * One item of drift: a property of a cluster that neither the plan nor the steps so far explain.
  *
- * @param subject for example {@code keyspace orders}
- * @param found what it is now
- * @param expected what it was to be
+ * @param subject the object that differs, for example {@code keyspace orders}
+ * @param found the actual value
+ * @param expected the value according to the plan
  */
 public record Difference(String subject, String found, String expected) {
 
     private static final int MOST_SHOWN = 5;
 
-    /** Whether it tells of the same thing, whatever was expected of it meanwhile. */
+    /**
+     * Returns whether both differences have the same subject and actual value. The expected value is ignored, because
+     * it changes as the run advances.
+     */
     boolean isSameAs(Difference other) {
         return subject.equals(other.subject) && found.equals(other.found);
     }
@@ -24,7 +27,7 @@ public record Difference(String subject, String found, String expected) {
         return others.stream().anyMatch(this::isSameAs);
     }
 
-    /** What a person reads, and what that person can do. */
+    /** Returns a message for the operator that lists the differences and the possible responses. */
     public static String words(List<Difference> differences) {
         String named =
                 differences.stream().limit(MOST_SHOWN).map(Difference::toString).collect(Collectors.joining("; "));

@@ -3,9 +3,12 @@ package io.convoy.execution.run;
 import io.convoy.base.RunId;
 import java.util.List;
 
-/** Knows what somebody else has changed about the cluster of a run, for steps that cannot be taken back. */
+/** Checks a run's cluster for drift on demand. Irreversible steps use it before they act. */
 public interface ForeignChanges {
 
-    /** What is different at this very moment and nobody has accepted. Thrown where the cluster cannot be seen: nothing is known then. */
+    /**
+     * Reads the cluster now and returns the drift that no operator has accepted. Throws an exception if the cluster
+     * cannot be read.
+     */
     List<Difference> unaccepted(RunId run);
 }

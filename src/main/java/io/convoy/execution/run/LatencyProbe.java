@@ -3,11 +3,14 @@ package io.convoy.execution.run;
 import io.convoy.inventory.model.Cluster;
 import java.util.Optional;
 
-/** Asks clusters in runs how long their clients wait. */
+/** Reads the client latency of a cluster. */
 public interface LatencyProbe {
 
     boolean probes(Cluster cluster);
 
-    /** Empty where no client has asked for anything. Thrown where the cluster cannot be seen: nothing is known then. */
+    /**
+     * Returns the client latency, or empty if there is no client traffic. Throws an exception if the cluster cannot be
+     * read.
+     */
     Optional<ClientLatency> latency(Cluster cluster);
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * What a step needs from the operator before it can continue.
  *
- * @param instructions each one complete; empty where the progress's detail says it all
- * @param objections those that the operator can overrule by name
+ * @param instructions self-contained instructions; empty if the progress's detail is sufficient
+ * @param objections the objections that the operator can overrule by name
  */
 public record OperatorRequest(Need need, List<String> instructions, Optional<List<StepObjection>> objections) {
 
@@ -27,7 +27,7 @@ public record OperatorRequest(Need need, List<String> instructions, Optional<Lis
         objections = objections.map(List::copyOf);
     }
 
-    /** A request that nothing overrules. */
+    /** Creates a request without objections that could be overruled. */
     public OperatorRequest(Need need, List<String> instructions) {
         this(need, instructions, Optional.empty());
     }

@@ -3,13 +3,13 @@ package io.convoy.execution.run;
 import java.time.Duration;
 import java.util.List;
 
-/** What a handler found after it looked, acted and looked again. */
+/** The result of one poll of a step, as its handler reports it. */
 public sealed interface Outcome {
 
     /**
-     * The cluster is in the state that the step names.
+     * The cluster has reached the step's target state.
      *
-     * @param evidence what was seen, in words that an auditor can read
+     * @param evidence the observations, written for an auditor
      */
     record Done(List<String> evidence) implements Outcome {
         public Done {
@@ -17,16 +17,21 @@ public sealed interface Outcome {
         }
     }
 
-    /** Something long is under way on the cluster itself, or a condition is not met yet. */
+    /** A long operation is in progress on the cluster, or a condition is not met yet. */
     record Waiting(Progress progress, Duration checkAgainAfter) implements Outcome {}
 
-    /** Only a person can help: a gate that waits for its answer, a preflight that found a blocker. Asked again meanwhile. */
+    /**
+     * Only an operator can unblock the step, for example by answering a gate or fixing a failed preflight check. The
+     * step is still polled meanwhile.
+     */
     record Blocked(String reason, Duration checkAgainAfter) implements Outcome {}
 
-    /** The operator has to do something by hand. The wait has no time limit, and is shown wherever the run is. */
+    /**
+     * The operator has to do something by hand. The wait has no time limit, and the request is displayed with the run.
+     */
     record NeedsOperator(Progress progress, OperatorRequest request, Duration checkAgainAfter) implements Outcome {
 
-        /** Waits for actions whose result the step observes by itself. */
+        /** Creates an outcome that waits for actions whose result the step detects by itself. */
         public static NeedsOperator of(String summary, List<String> instructions, Duration checkAgainAfter) {
             return new NeedsOperator(
                     Progress.unmeasured(summary),
@@ -38,16 +43,16 @@ public sealed interface Outcome {
     /**
      * The attempt failed.
      *
-     * @param reason only its first line is logged: what a stranger said belongs on another
+     * @param reason the cause; only its first line is logged, so text from external systems belongs on later lines
      * @param retryable whether another attempt may succeed
      */
     record Failed(String reason, boolean retryable) implements Outcome {}
 
     /**
-     * The look itself failed, because a system could not be reached or a handler threw: nobody knows how the step stands, and what
-     * is under way on the cluster goes on.
+     * The poll failed, because a system was unreachable or the handler threw an exception. The step's state is unknown,
+     * and operations on the cluster continue.
      *
-     * @param reason only its first line is logged
+     * @param reason the cause; only its first line is logged
      */
     record LookFailed(String reason) implements Outcome {}
 

@@ -3,12 +3,15 @@ package io.convoy.execution.run;
 import io.convoy.execution.run.RunState.Active;
 import io.convoy.plan.model.ChangePlan;
 
-/** Whether a run can still turn round. */
+/** Decides whether a run can still be rolled back. */
 public final class PointOfReturn {
 
     private PointOfReturn() {}
 
-    /** True until the plan's point of no return is done; a run that already goes back may always go on going back. */
+    /**
+     * Returns true until the plan's point of no return has been completed. A rollback that is already in progress may
+     * always continue.
+     */
     public static boolean allows(ChangePlan plan, Active at) {
         return plan.pointOfNoReturn()
                 .map(id -> at.step() <= indexOf(plan, id) || at.direction() == RunState.Direction.BACK)

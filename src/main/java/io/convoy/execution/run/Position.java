@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How far a run has come in its plan.
+ * The position of a run in its plan.
  *
- * @param step index of the step that is next or under way
+ * @param step the index of the current or next step
  */
 public record Position(ChangePlan plan, int step, Direction direction) {
 
@@ -34,19 +34,19 @@ public record Position(ChangePlan plan, int step, Direction direction) {
         return direction.selectStep(plan.steps().get(step));
     }
 
-    /** The steps that are done and have not been taken back. */
+    /** Returns the steps that are done and have not been undone. */
     public List<Step> done() {
         return plan.steps().subList(0, step).stream().map(PlannedStep::apply).toList();
     }
 
-    /** What may be coming about at this moment: the step and, on the way back, its undo. */
+    /** Returns the steps that may be taking effect now: the current step and, during a rollback, its undo step. */
     public List<Step> underWay() {
         PlannedStep planned = plan.steps().get(step);
         Stream<Step> undo = direction == Direction.BACK ? planned.undo().step().stream() : Stream.empty();
         return Stream.concat(Stream.of(planned.apply()), undo).toList();
     }
 
-    /** The undos of the steps that were passed on the way back, in their order. */
+    /** Returns the undo steps of the steps that the rollback has passed, in rollback order. */
     public List<Step> takenBack() {
         if (direction == Direction.FORWARD) {
             return List.of();
@@ -59,12 +59,12 @@ public record Position(ChangePlan plan, int step, Direction direction) {
                 .toList();
     }
 
-    /** Those of one kind that are done and have not been taken back. */
+    /** Returns the steps of one type that are done and have not been undone. */
     public <S extends Step> Stream<S> done(Class<S> kind) {
         return of(kind, done());
     }
 
-    /** Those of one kind that are done or may be coming about. */
+    /** Returns the steps of one type that are done or may be taking effect now. */
     public <S extends Step> Stream<S> begun(Class<S> kind) {
         return Stream.concat(done(kind), underWay(kind));
     }

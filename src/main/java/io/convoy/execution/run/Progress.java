@@ -5,33 +5,33 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * How far something long has come.
+ * The progress of a long-running step.
  *
- * @param detail one line for people
- * @param fraction 0 to 1 where it can be measured
- * @param parts the same for each node, where the step works on several
- * @param request what the step waits for the operator to do; empty while it works by itself
+ * @param detail a one-line description for the operator
+ * @param fraction the completed share from 0 to 1, if it can be measured
+ * @param parts the progress of each node, if the step works on several
+ * @param request the action that the step needs from the operator; empty if it needs none
  */
 public record Progress(String detail, OptionalDouble fraction, List<Part> parts, Optional<OperatorRequest> request) {
 
-    /** One node's share. */
+    /** The progress of one node. */
     public record Part(String name, String detail, OptionalDouble fraction) {}
 
     public Progress {
         parts = List.copyOf(parts);
     }
 
-    /** The progress of a step that works by itself. */
+    /** Creates the progress of a step that needs nothing from the operator. */
     public Progress(String detail, OptionalDouble fraction, List<Part> parts) {
         this(detail, fraction, parts, Optional.empty());
     }
 
-    /** The same progress, of a step that waits for the operator. */
+    /** Returns a copy that carries a request to the operator. */
     public Progress awaiting(OperatorRequest wanted) {
         return new Progress(detail, fraction, parts, Optional.of(wanted));
     }
 
-    /** The same, and something more to say about it. */
+    /** Returns a copy with the text appended to its detail. */
     public Progress with(String more) {
         return new Progress(detail + "; " + more, fraction, parts, request);
     }

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * When a failed attempt is made again: exponential backoff, capped.
+ * A capped exponential backoff for failed attempts.
  *
- * @param attempts how many there are in all before somebody must look
+ * @param maxAttempts the total number of attempts before the run needs an operator's attention
  */
 public record RetryPolicy(int attempts, Duration first, double factor, Duration longest) {
 
-    /** How long to wait after attempt number {@code attempt} (one-based) failed; empty when it was the last. */
+    /** Returns the delay after the given one-based attempt has failed, or empty if it was the last one allowed. */
     public Optional<Duration> after(int attempt) {
         if (attempt >= attempts) {
             return Optional.empty();

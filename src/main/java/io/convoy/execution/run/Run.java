@@ -7,10 +7,10 @@ import io.convoy.base.RunId;
 import java.time.Instant;
 
 /**
- * One carrying-out of one approved plan.
+ * One execution of an approved plan.
  *
- * @param wave the wave that it belongs to
- * @param epoch counts every write; a worker whose epoch is past cannot write any more
+ * @param wave the name of the wave to which the run belongs
+ * @param epoch increases with every write; writes with an older epoch are rejected
  */
 public record Run(
         RunId id,

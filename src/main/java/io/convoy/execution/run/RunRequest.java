@@ -2,7 +2,9 @@ package io.convoy.execution.run;
 
 import io.convoy.base.Actor;
 
-/** What somebody wants of a run that is being driven; obeyed at its next safe point. */
+/**
+ * An operator's request to pause or roll back a run that is in progress. It takes effect at the run's next safe point.
+ */
 public record RunRequest(Kind kind, Actor by) {
 
     public enum Kind {

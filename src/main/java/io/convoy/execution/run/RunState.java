@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public sealed interface RunState {
 
-    /** Which way a run is going through its steps. */
+    /** The direction in which a run passes through its steps. */
     enum Direction {
         FORWARD,
         BACK;
@@ -40,14 +40,14 @@ public sealed interface RunState {
         return this instanceof Active active ? active.direction() : Direction.FORWARD;
     }
 
-    /** Admitted, nothing done yet. */
+    /** The run has been admitted but has not started a step. */
     record Pending() implements RunState {
         public Running started() {
             return new Running(0);
         }
     }
 
-    /** A state in which the run stands at a step and can be acted upon. */
+    /** A state in which the run is at a step and operators can act on it. */
     sealed interface Active extends RunState {
         int step();
 
@@ -69,12 +69,12 @@ public sealed interface RunState {
             return moving(step(), direction());
         }
 
-        /** Turns round: takes back the step at which it stands, then those before it. */
+        /** Starts a rollback, which undoes the current step and then the earlier ones. */
         default RollingBack rollBack() {
             return new RollingBack(step());
         }
 
-        /** The state once the work at this step, in the present direction, is complete. */
+        /** Returns the state that follows once the current step is complete in the current direction. */
         default RunState stepCompleted(int steps) {
             if (direction() == Direction.FORWARD) {
                 return step() + 1 < steps ? new Running(step() + 1) : new Succeeded();
@@ -83,7 +83,7 @@ public sealed interface RunState {
         }
     }
 
-    /** Going forward. */
+    /** The run executes its steps forwards. */
     record Running(int step) implements Active {
         @Override
         public Direction direction() {
@@ -91,13 +91,13 @@ public sealed interface RunState {
         }
     }
 
-    /** Something long is under way on the cluster, or a condition is awaited. */
+    /** The run waits for a long operation on the cluster or for a condition. */
     record Waiting(int step, Direction direction, Instant until, String reason) implements Active {}
 
-    /** Somebody stopped it at a safe point; {@link Active#goesOn} resumes it. */
+    /** An operator has stopped the run at a safe point. {@link Active#resume} continues it. */
     record Paused(int step, Direction direction, String reason) implements Active {}
 
-    /** Taking steps back, the last one first. */
+    /** The run undoes its steps in reverse order. */
     record RollingBack(int step) implements Active {
         @Override
         public Direction direction() {
@@ -105,23 +105,23 @@ public sealed interface RunState {
         }
     }
 
-    /** It cannot go on by itself; {@link Active#goesOn} tries the same step again. */
+    /** The run cannot continue without an operator. {@link Active#resume} retries the same step. */
     record NeedsAttention(int step, Direction direction, String reason) implements Active {}
 
     /** Every step is done. */
     record Succeeded() implements RunState {}
 
-    /** Every step that was begun has been taken back. */
+    /** Every step that was started has been undone. */
     record RolledBack() implements RunState {}
 
-    /** An operator has ended the run where it stood. Its steps are neither finished nor undone. */
+    /** An operator has ended the run at its current step. Its steps are neither finished nor undone. */
     record Abandoned(String reason) implements RunState {}
 
     default boolean isFinal() {
         return this instanceof Succeeded || this instanceof RolledBack || this instanceof Abandoned;
     }
 
-    /** Whether Convoy itself goes on with it, without anybody's help. */
+    /** Returns whether Convoy keeps polling the run in this state, without an operator's command. */
     default boolean isDriven() {
         return this instanceof Pending
                 || this instanceof Running
@@ -129,12 +129,12 @@ public sealed interface RunState {
                 || this instanceof RollingBack;
     }
 
-    /** Its name in the API and the database, for example {@code NEEDS_ATTENTION}. */
+    /** Returns the state's name in the API and the database, for example {@code NEEDS_ATTENTION}. */
     default String word() {
         return getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(java.util.Locale.ROOT);
     }
 
-    /** What a person wants to know besides the word; empty where the word says it all. */
+    /** Returns why the run is in this state, or an empty string if the state needs no explanation. */
     default String reason() {
         if (this instanceof Waiting waiting) {
             return waiting.reason;

@@ -5,19 +5,20 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * What has gone wrong with a step since it last got on. Pure.
+ * Counts a step's failures since it last made progress.
  *
  * <ol>
- *   <li>A look that could not be taken says nothing of the step, which goes on meanwhile: such looks count until one succeeds.
- *   <li>Attempts that fail count as long as they fail at the same place. A step is further than before when the fraction of its
- *       progress is higher than at any failure so far, or, where none is measured, when it remembers something else.
+ * <li>A failed poll says nothing about the step, which continues on the cluster. Failed polls are counted until one
+ * succeeds.
+ * <li>Failed attempts are counted as long as they fail at the same point. A step has progressed if its fraction is
+ * higher than at any earlier failure or, if progress is not measured, if its step memory has changed.
  * </ol>
  *
- * @param looks that have failed one after the other
- * @param attempts that have failed one after the other at the same place
- * @param furthest fraction at which one has failed
- * @param memory digest of what was remembered when the last one failed
- * @param begun when the first of them was begun
+ * @param looks the number of consecutive failed polls
+ * @param attempts the number of consecutive attempts that failed at the same point
+ * @param furthest the highest progress fraction at which an attempt has failed
+ * @param memory the digest of the step memory when the last attempt failed
+ * @param begun when the first failed attempt started
  */
 public record Setbacks(int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun) {
 
@@ -27,7 +28,10 @@ public record Setbacks(int looks, int attempts, OptionalDouble furthest, String 
         return new Setbacks(looks + 1, attempts, furthest, memory, begun);
     }
 
-    /** Time spent waiting for the operator does not count against the step's limit, so its clock restarts. */
+    /**
+     * Restarts the clock of the step's time limit, because time spent waiting for the operator does not count against
+     * it.
+     */
     public Setbacks restartClock(Instant now) {
         return new Setbacks(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now));
     }
@@ -45,7 +49,10 @@ public record Setbacks(int looks, int attempts, OptionalDouble furthest, String 
                 Optional.of(begun.orElse(itsBegin)));
     }
 
-    /** Since when the step's time is counted: where nothing is measured, all attempts together have no more of it than one. */
+    /**
+     * Returns the instant from which the step's time limit is counted. If progress is not measured, all attempts share
+     * one limit.
+     */
     public Instant countedFrom(Instant itsBegin) {
         return furthest.isPresent() ? itsBegin : begun.orElse(itsBegin);
     }

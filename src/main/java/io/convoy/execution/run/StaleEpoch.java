@@ -2,7 +2,7 @@ package io.convoy.execution.run;
 
 import io.convoy.base.RunId;
 
-/** A worker wanted to write to a run that somebody else has written to since: its write is refused. */
+/** Thrown when a worker tries to write a run that has been written since the worker read it. */
 public final class StaleEpoch extends RuntimeException {
 
     public StaleEpoch(RunId run, long epoch) {

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Asked inside the transaction that begins or continues a step: whether something keeps the run where it is. */
+/** Decides whether a run may start or continue a step. It is consulted inside the transaction that claims the step. */
 public interface StartPermission {
 
-    /** Why the run may not take the step that is ahead of it now, or go on with it; empty where it may. */
+    /** Returns why the run may not start or continue the step now, or empty if it may. */
     Optional<String> withheld(Run run, UpcomingStep ahead, Instant now);
 
-    /** What a step of which so much is expected takes, nine times out of ten. */
+    /** Returns the 90th percentile of the duration of a step with the given expected duration. */
     Duration longest(Duration expected);
 }

@@ -2,10 +2,10 @@ package io.convoy.execution.run;
 
 import io.convoy.plan.model.Step;
 
-/** A handler that finds out everything anew at each look. */
+/** A step handler without step memory, which reads everything it needs from the cluster in each poll. */
 public interface StatelessHandler<S extends Step> extends StepHandler<S, StatelessHandler.Nothing> {
 
-    /** What it remembers. */
+    /** The placeholder for the memory type. */
     record Nothing() {}
 
     @Override

@@ -8,14 +8,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a handler is told each time it is called.
+ * The input of each call to a step handler.
  *
- * @param direction whether the step is taken, or its undo
- * @param attempt one-based; a new one after each failure
+ * @param direction whether the step is being executed or undone
+ * @param attempt the one-based attempt number, which increases after each failure
  * @param now the time of this call
- * @param attemptStarted when this attempt was begun
- * @param confirmation the comment with which somebody answered this step's gate
- * @param notes what the run keeps across its steps
+ * @param attemptStarted when this attempt started
+ * @param confirmation the operator's comment, if the step's gate has been answered
+ * @param notes the data that the run stores across its steps
  */
 public record StepContext(
         RunId run,

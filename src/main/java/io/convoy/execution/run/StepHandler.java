@@ -3,15 +3,15 @@ package io.convoy.execution.run;
 import io.convoy.plan.model.Step;
 
 /**
- * Brings a real cluster nearer to the state that a step names.
+ * Moves a cluster towards the target state of one type of step.
  *
- * <p>Each call looks, does the next missing piece, and looks again; it returns within seconds. Long work is started on the
- * cluster and then watched. Calling it twice equals calling it once; after a crash it is simply called again, and must find
- * out from the cluster what its predecessor had begun. A system that cannot be reached may be thrown as an exception: the
- * attempt goes on, and its next look is taken a little later.
+ * <p>Each call reads the cluster, performs the next missing action, reads again and returns within seconds. Long
+ * operations are started on the cluster and then polled. Calls must be idempotent: after a crash the handler is simply
+ * called again, and must read from the cluster what was already started. The handler may throw if a system is
+ * unreachable; the attempt then stays open and is polled again after a delay.
  *
- * @param <M> what it remembers of a step from one look to the next: a record that can be written as JSON. One that remembers
- *     nothing is a {@link StatelessHandler}
+ * @param <M> the step memory that is stored between polls: a record that can be written as JSON. A handler without
+ *     memory implements {@link StatelessHandler}
  */
 public interface StepHandler<S extends Step, M extends Record> {
 

@@ -3,9 +3,10 @@ package io.convoy.execution.run;
 import java.util.Optional;
 
 /**
- * What a handler remembers of a step. It is written down together with what came of the look, whatever that was, and told to the
- * next look, also to that of another attempt or of another Convoy; it ends with the step. After a crash in the middle of a look it
- * is as it was before: nothing may depend on it that the cluster does not show too.
+ * The state that a handler stores between the polls of one step. It is saved with the outcome of each poll, whatever
+ * that is, and passed to the next poll, even in another attempt or on another instance. It is deleted when the step is
+ * done. A crash during a poll loses that poll's changes, so correctness must not depend on anything that cannot also be
+ * read from the cluster.
  */
 public final class StepMemory<M extends Record> {
 
@@ -15,12 +16,12 @@ public final class StepMemory<M extends Record> {
         this.known = known;
     }
 
-    /** Empty at the first look, and after {@link #forget}. */
+    /** Returns the stored value. It is empty in the first poll and after {@link #clear}. */
     public Optional<M> known() {
         return known;
     }
 
-    /** In place of what was known before. */
+    /** Replaces the stored value. */
     public void keep(M toRemember) {
         known = Optional.of(toRemember);
     }

@@ -1,7 +1,7 @@
 package io.convoy.execution.run;
 
 /**
- * Marks an exception that is thrown again until a person has done something about it: no further attempt would succeed, and none
- * is counted as failed. The step is blocked, says so by the exception's message, and goes on by itself afterwards.
+ * Marks an exception that recurs until an operator fixes its cause. It does not count as a failed attempt. The step is
+ * blocked with the exception's message, and continues automatically once the cause is fixed.
  */
 public interface UntilAPersonHelps {}

@@ -6,10 +6,11 @@ import io.convoy.plan.model.Step;
 import java.time.Duration;
 
 /**
- * The step that a run is about to take, or to go on with.
+ * The step that a run is about to start or continue.
  *
- * @param begun whether it has been begun in this direction
- * @param longest what it takes on the way forward, nine times out of ten: what permission is asked for, and the audit holds
+ * @param begun whether an attempt in this direction is in progress
+ * @param longest the 90th percentile of the step's forward duration, which is checked against windows and written to
+ *     the audit log
  */
 public record UpcomingStep(PlannedStep planned, RunState.Direction direction, boolean begun, Duration longest) {
 
@@ -17,7 +18,7 @@ public record UpcomingStep(PlannedStep planned, RunState.Direction direction, bo
         return direction == RunState.Direction.BACK;
     }
 
-    /** Whether it has been begun and cannot be left before it ends. */
+    /** Returns whether the step is in progress and must not be interrupted. */
     public boolean isInItsMidst() {
         return begun && !direction.selectStep(planned).map(Step::interruptible).orElse(true);
     }

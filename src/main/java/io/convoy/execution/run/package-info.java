@@ -1,6 +1,6 @@
 /**
- * A run in values and ports: its states, its steps' outcomes, and who carries steps out. Everybody may know these
- * values.
+ * The value types and interfaces of a run: its states, the outcomes of its steps, and step handlers. Any package may
+ * depend on them.
  */
 @NullMarked
 package io.convoy.execution.run;

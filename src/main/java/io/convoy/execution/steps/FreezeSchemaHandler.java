@@ -9,7 +9,7 @@ import io.convoy.plan.model.CassandraStep.FreezeSchema;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Freezes the schema for as long as the run wants it. */
+/** Freezes the cluster's schema until the run releases it. */
 @Singleton
 class FreezeSchemaHandler implements StatelessHandler<FreezeSchema> {
 

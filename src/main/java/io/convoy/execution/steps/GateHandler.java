@@ -7,7 +7,7 @@ import io.convoy.plan.model.GeneralStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Waits for a person's answer. */
+/** Waits for an operator to answer a gate. */
 @Singleton
 class GateHandler implements StatelessHandler<GeneralStep.Gate> {
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a step inside one of the {@link SchemaWindows} from acting while a permit is open. The step's attempt is committed before this
- * check, so {@link ActiveRunRestrictions} already refuses new permits.
+ * Delays a step inside one of the {@link SchemaWindows} while a permit is open. The step's attempt is committed before
+ * this check, so {@link ActiveRunRestrictions} already rejects new permits.
  */
 @Singleton
 class OpenPermitsPrecondition implements StepPrecondition {

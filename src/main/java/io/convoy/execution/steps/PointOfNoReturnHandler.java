@@ -6,7 +6,7 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.GeneralStep;
 import jakarta.inject.Singleton;
 
-/** Waits for somebody to say that there shall be no way back. */
+/** Waits for an operator to confirm that the run may pass its point of no return. */
 @Singleton
 class PointOfNoReturnHandler implements StatelessHandler<GeneralStep.PointOfNoReturn> {
 

@@ -9,7 +9,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 
-/** Lets time pass. */
+/** Handles a simulated step by waiting for its duration, without touching a cluster. */
 @Singleton
 class PretendHandler implements StatelessHandler<Pretend> {
 

@@ -8,7 +8,7 @@ import io.convoy.hooks.freeze.SchemaFreezes;
 import io.convoy.plan.model.CassandraStep.ReleaseSchema;
 import jakarta.inject.Singleton;
 
-/** Ends the run's freeze and gives every node its own settings back. */
+/** Ends the run's schema freeze and restores every node's original settings. */
 @Singleton
 class ReleaseSchemaHandler implements StatelessHandler<ReleaseSchema> {
 

@@ -22,14 +22,17 @@ final class SchemaWindows {
 
     private SchemaWindows() {}
 
-    /** Whether the run is at a step between the one that freezes the schema and the one that releases it, going forwards. */
+    /**
+     * Returns whether the run is going forwards and is between the step that freezes the schema and the step that
+     * releases it.
+     */
     static boolean reliesOnFreeze(Position position) {
         return position.direction() == Direction.FORWARD
                 && isFrozenAfter(position.done())
                 && position.underWay(ReleaseSchema.class).findAny().isEmpty();
     }
 
-    /** Whether the run's own steps are still going to release a freeze that exists now. */
+    /** Returns whether the run is at a position where it may hold a freeze that one of its later steps releases. */
     static boolean mayHoldFreeze(Position position) {
         return isFrozenAfter(position.done())
                 || position.underWay(FreezeSchema.class).findAny().isPresent();
@@ -44,11 +47,12 @@ final class SchemaWindows {
     }
 
     /**
-     * Whether a datacenter is leaving: from the first step that removes its nodes to the next change of the replication of system_auth.
-     * Cassandra writes roles and rights at EACH_QUORUM, also for CREATE TABLE and DROP TABLE, and cannot while system_auth names a
-     * datacenter without live nodes.
+     * Returns whether a datacenter is being removed. That period lasts from the first step that removes its nodes until
+     * the next change to the replication of system_auth. Cassandra writes roles and permissions at EACH_QUORUM, also
+     * for CREATE TABLE and DROP TABLE, and these writes fail while system_auth names a datacenter without live nodes.
      *
-     * @param hasBegun whether the present step was attempted; a run may wait days for a maintenance window before its first removal
+     * @param hasBegun whether the current step has been attempted; a run may wait days for a maintenance window before
+     *     its first removal
      */
     static boolean isDatacenterLeaving(Position position, boolean hasBegun) {
         boolean isForward = position.direction() == Direction.FORWARD;
@@ -62,7 +66,10 @@ final class SchemaWindows {
                         && present.filter(step -> removesNodes(step, isForward)).isPresent());
     }
 
-    /** Going forwards, {@link LeaveDatacenter} only checks that the new datacenter does not exist yet. */
+    /**
+     * Returns whether the step removes nodes. Going forwards, {@link LeaveDatacenter} only checks that the new
+     * datacenter does not exist yet.
+     */
     private static boolean removesNodes(Step step, boolean isForward) {
         return isForward
                 ? step instanceof DecommissionNode

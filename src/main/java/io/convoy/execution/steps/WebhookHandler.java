@@ -14,7 +14,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Asks the customer's automation until it agrees. */
+/** Calls the customer's webhook until it approves the step. */
 @Singleton
 class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
 
@@ -22,7 +22,10 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
 
     private final WebhookCaller caller;
 
-    /** How often it has said not yet: as long as it answers, a failure in between is no reason to give up. */
+    /**
+     * The number of times the webhook has answered "not yet". Each change counts as progress, so occasional failures do
+     * not exhaust the step's attempts.
+     */
     record Heard(int times) {}
 
     WebhookHandler(WebhookCaller caller) {
@@ -54,7 +57,10 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
         return outcome("The webhook " + step.url(), answer, context.cluster().name());
     }
 
-    /** Without the webhook's own words: they are in the record of deliveries, where only administrators read them. */
+    /**
+     * Converts the answer to an outcome. The response text is omitted; it is in the delivery log, which only
+     * administrators can read.
+     */
     private static Outcome outcome(String webhook, WebhookAnswer answer, ClusterName cluster) {
         if (answer instanceof WebhookAnswer.Agreed agreed) {
             return Outcome.done(webhook + " agreed (" + agreed.status() + ")");

@@ -1,6 +1,6 @@
 /**
- * Steps that any kind of cluster may have: gates, freezes, webhooks. Nobody imports it: the container finds what is
- * in it.
+ * Handlers for steps that apply to any kind of cluster: gates, schema freezes and webhooks. No other package imports
+ * them; CDI discovers the beans.
  */
 @NullMarked
 package io.convoy.execution.steps;

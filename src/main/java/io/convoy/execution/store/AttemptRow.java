@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Table(name = "step_attempt")
 class AttemptRow {
 
-    /** Which attempt it is. */
+    /** The primary key of an attempt. */
     @Embeddable
     record Key(
             @Column(name = "run") UUID run,

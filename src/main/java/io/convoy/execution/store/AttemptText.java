@@ -9,7 +9,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of an attempt that are kept as JSON text. */
+/** Converts the parts of an attempt that are stored in JSON columns. */
 @Singleton
 class AttemptText {
 

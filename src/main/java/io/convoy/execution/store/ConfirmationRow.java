@@ -14,7 +14,7 @@ import java.util.UUID;
 @Table(name = "step_confirmation")
 class ConfirmationRow {
 
-    /** Which step of which run, and whether the step was asked about or its undo. */
+    /** The primary key: the run, the step, and whether the answer is for the step or its undo. */
     @Embeddable
     record Key(
             @Column(name = "run") UUID run,

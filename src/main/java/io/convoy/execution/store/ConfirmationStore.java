@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.Optional;
 
-/** People's answers to gates. */
+/** Stores operators' answers to gates. */
 @ApplicationScoped
 public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow, ConfirmationRow.Key> {
 
@@ -17,7 +17,7 @@ public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow,
         return findByIdOptional(key(asked)).map(row -> row.comment + " (" + row.confirmedBy + ")");
     }
 
-    /** The first answer counts; a second one changes nothing. */
+    /** Stores an answer. Only the first answer to a gate counts; later ones are ignored. */
     public void confirm(Asked asked, String comment, Actor by, Instant now) {
         ConfirmationRow.Key key = key(asked);
         if (findById(key) == null) {
@@ -25,7 +25,7 @@ public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow,
         }
     }
 
-    /** What a person answers: the gate of a step, or that of its undo. */
+    /** Identifies the gate of a step, or of its undo step, in a run. */
     public record Asked(RunId run, StepId step, Direction direction) {}
 
     private static ConfirmationRow.Key key(Asked asked) {

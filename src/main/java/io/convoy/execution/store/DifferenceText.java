@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.execution.run.Difference;
 import java.util.List;
 
-/** Differences as they are kept: JSON text. */
+/** Converts lists of {@link Difference}s to and from the JSON in which they are stored. */
 final class DifferenceText {
 
     static final String NONE = "[]";

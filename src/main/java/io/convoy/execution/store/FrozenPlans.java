@@ -5,13 +5,19 @@ import io.convoy.execution.run.Run;
 import io.convoy.plan.model.ChangePlan;
 import java.util.Optional;
 
-/** Where a run finds the plan that was frozen for it: the revision with the digest that was approved. */
+/** Provides the plan that a run executes: the revision with the approved digest. */
 public interface FrozenPlans {
 
-    /** Refuses where it cannot be read any more, or is another one by now; the transaction goes on. */
+    /**
+     * Returns the run's plan. Throws if the plan is unreadable or its digest has changed; the caller's transaction
+     * remains usable.
+     */
     ChangePlan planOf(Run run);
 
-    /** Empty where {@link #planOf} refuses: one run's plan stops no other run. */
+    /**
+     * Returns the run's plan, or empty if {@link #requirePlan} would throw, so that one damaged plan does not stop
+     * other runs.
+     */
     default Optional<ChangePlan> ifReadable(Run run) {
         try {
             return Optional.of(planOf(run));

@@ -14,15 +14,17 @@ import io.convoy.execution.run.StepMemory;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** What is remembered of a step, for the time of one look: JSON before and after it, the handler's own record in between. */
+/**
+ * Holds a step's memory during one poll. It converts the stored JSON to the handler's record before the call, and back
+ * afterwards.
+ */
 public final class JsonMemory {
 
     private static final Logger LOG = Logger.getLogger(JsonMemory.class);
 
     /**
-     * Records are written by their components alone, whatever else they can tell, and read back only if none is missing. As a handler
-     * learns to remember something else, older memories still count: what it does not know any more is left out, and what is new may be
-     * missing if it is optional.
+     * The mapper writes only a record's components, and on reading requires all that are not {@code Optional}. Unknown
+     * properties are ignored, so stored memory stays readable when a handler drops a component or adds an optional one.
      */
     private static final JsonMapper JSON = JsonMapper.builder()
             .addModules(new Jdk8Module(), new JavaTimeModule())
@@ -52,7 +54,10 @@ public final class JsonMemory {
         this.before = before;
     }
 
-    /** For the handler; empty where it cannot be read, in which case it is forgotten. */
+    /**
+     * Returns the memory as the handler's record type. If the stored JSON does not fit that type, it is discarded and
+     * the result is empty.
+     */
     public <M extends Record> Optional<StepMemory<M>> as(Class<M> type) {
         try {
             StepMemory<M> memory = new StepMemory<>(before.isPresent() ? read(before.get(), type) : Optional.empty());

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A run's notes for the time of one poll or transaction. They are read when they are first needed. */
+/** A run's notes during one poll or transaction. They are loaded lazily, and changes are buffered. */
 public final class JsonNotes implements RunNotes {
 
     private final Function<String, Map<String, String>> storedByPrefix;
@@ -19,12 +19,16 @@ public final class JsonNotes implements RunNotes {
     private final Map<String, String> stored = new HashMap<>();
     private final Map<String, Optional<String>> changes = new HashMap<>();
 
-    /** @param storedByPrefix reads the stored JSON of the notes whose keys start with a prefix, by key */
+    /**
+     * Creates notes that are loaded on demand.
+     *
+     * @param storedByPrefix reads the stored JSON of the notes whose keys start with a prefix, by key
+     */
     public JsonNotes(Function<String, Map<String, String>> storedByPrefix) {
         this.storedByPrefix = storedByPrefix;
     }
 
-    /** Notes without a database behind them. */
+    /** Returns empty notes that are not backed by the database. */
     public static JsonNotes empty() {
         return new JsonNotes(prefix -> Map.of());
     }

@@ -17,7 +17,7 @@ import org.hibernate.annotations.ColumnTransformer;
 @Table(name = "step_memory")
 class MemoryRow {
 
-    /** Whose memory it is: all attempts at a step in one direction share it. */
+    /** The primary key. All attempts at a step in one direction share one memory. */
     @Embeddable
     record Key(
             @Column(name = "run") UUID run,
@@ -33,7 +33,7 @@ class MemoryRow {
     @EmbeddedId
     Key key;
 
-    /** JSON in the form of the step's handler. */
+    /** The handler's memory record as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String memory;

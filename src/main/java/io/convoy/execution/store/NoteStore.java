@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class NoteStore implements PanacheRepositoryBase<NoteRow, NoteRow.Key> {
 
-    /** Opens a run's notes. They can be read outside a transaction; changes last only once they are {@linkplain #save saved}. */
+    /**
+     * Opens a run's notes. They can be read outside a transaction; changes persist only once they are {@linkplain #save
+     * saved}.
+     */
     public JsonNotes open(RunId run) {
         return new JsonNotes(prefix -> readByPrefix(run, prefix));
     }

@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A run for people: each step of its plan with what has become of it. */
+/** A run with the status and attempts of each step of its plan, for display. */
 public record RunReport(Run run, List<StepReport> steps) {
 
-    /** What has become of a step. */
+    /** The status of a step within a run. */
     public enum Status {
         PENDING,
         UNDER_WAY,
@@ -25,13 +25,13 @@ public record RunReport(Run run, List<StepReport> steps) {
         UNDONE
     }
 
-    /** One step with its attempts, forward ones first. */
+    /** One step with its attempts, the forward attempts first. */
     public record StepReport(PlannedStep planned, Status status, List<Attempt> attempts) {
         public StepReport {
             attempts = List.copyOf(attempts);
         }
 
-        /** What the step asks of the operator while its run is in this state. */
+        /** Returns what the step needs from the operator, given the state of its run. */
         public Optional<OperatorRequest> findRequest(RunState state) {
             return attempts.isEmpty()
                     ? Optional.empty()
@@ -67,7 +67,10 @@ public record RunReport(Run run, List<StepReport> steps) {
         return complete ? Status.DONE : unfinished(run, index, last.isOpen());
     }
 
-    /** A step that was begun and given up by turning round counts as never begun, once it has been passed on the way back. */
+    /**
+     * Returns the status of a step that was started but not completed. Once a rollback has passed it, it counts as
+     * pending again.
+     */
     private static Status unfinished(Run run, int index, boolean isOpen) {
         if (!(run.state() instanceof Active at)) {
             return run.state() instanceof RunState.Abandoned ? Status.FAILED : Status.PENDING;

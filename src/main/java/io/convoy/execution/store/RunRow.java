@@ -62,7 +62,7 @@ class RunRow {
     @Column(name = "started_by")
     String startedBy;
 
-    /** What somebody else has changed about the cluster, and nobody was told yet. */
+    /** The drift that has been detected but not yet reported to the operator, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String differences = DifferenceText.NONE;

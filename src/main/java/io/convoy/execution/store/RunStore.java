@@ -46,12 +46,12 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         return findByIdOptional(id.value()).map(RunRow::run);
     }
 
-    /** Newest first. */
+    /** Returns all runs, newest first. */
     public List<Run> listRuns() {
         return read(list("order by createdAt desc, id"));
     }
 
-    /** The newest first. */
+    /** Returns the cluster's runs, newest first. */
     public List<Run> runsOf(ClusterName cluster) {
         return read(list("cluster = ?1 order by createdAt desc, id", cluster.value()));
     }
@@ -62,7 +62,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 .list());
     }
 
-    /** The newest of each cluster. */
+    /** Returns the latest run of each cluster. */
     public Map<ClusterName, Run> latestRuns() {
         List<RunRow> rows = list("""
                 from RunRow run
@@ -77,7 +77,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 .map(RunRow::run);
     }
 
-    /** Of all runs together: every write of one adds to it. */
+    /** Returns a sum over the epochs of all runs, which increases whenever a run is created or written. */
     public long epochs() {
         return getEntityManager()
                 .createQuery("select coalesce(sum(epoch + 1), 0) from RunRow", Long.class)
@@ -109,10 +109,10 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     }
 
     /**
-     * Writes the run's new state if nobody has written since {@code run} was read.
+     * Writes the run's new state, provided that the run has not been written since it was read.
      *
      * @return the run with its new epoch
-     * @throws StaleEpoch if somebody has
+     * @throws StaleEpochException if the run has been written meanwhile
      */
     public Run write(Run run, RunState next, Instant now) {
         StateColumns columns = StateColumns.of(next);
@@ -143,7 +143,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 run.startedBy());
     }
 
-    /** Leaves word for whoever drives the run; it does not count as a write of the run. */
+    /** Stores an operator's request for the run's next poll. This does not change the run's epoch. */
     public void request(RunId id, RunRequest request) {
         update(
                 "request = ?1, requestedBy = ?2 where id = ?3",
@@ -152,7 +152,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 id.value());
     }
 
-    /** The standing request, which is thereby taken. */
+    /** Returns and clears the run's pending request, if any. */
     public Optional<RunRequest> takeRequest(RunId id) {
         Optional<RunRequest> standing = findByIdOptional(id.value()).flatMap(RunStore::requestOf);
         if (standing.isPresent()) {
@@ -168,19 +168,19 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         return Optional.of(new RunRequest(RunRequest.Kind.valueOf(row.request), new Actor(row.requestedBy)));
     }
 
-    /** What somebody else has changed about the run's cluster, and nobody was told yet. */
+    /** Returns the drift that has been detected for the run but not yet reported to the operator. */
     public List<Difference> untold(RunId id) {
         return findByIdOptional(id.value())
                 .map(row -> DifferenceText.read(row.differences))
                 .orElse(List.of());
     }
 
-    /** All attempts of a run in the order in which they were begun. */
+    /** Returns all attempts of a run in the order in which they started. */
     public List<Attempt> attempts(RunId run) {
         return attempts("where key.run = ?1 order by startedAt, key.number", run.value());
     }
 
-    /** The attempts at one step in one direction, the first one first. */
+    /** Returns the attempts at one step in one direction, oldest first. */
     public List<Attempt> attempts(RunId run, StepId step, Direction direction) {
         return attempts(
                 "where key.run = ?1 and key.step = ?2 and key.direction = ?3 order by key.number",

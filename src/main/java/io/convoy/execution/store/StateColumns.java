@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A run's state as the columns of {@code run}, and back. */
+/** Converts a {@link RunState} to and from the columns of the {@code run} table. */
 public record StateColumns(
         String word, int step, String direction, @Nullable Instant waitUntil, String reason) {
 

@@ -7,7 +7,7 @@ import io.convoy.plan.review.PlanRevision;
 import io.convoy.plan.review.Plans;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Takes a run's plan from the plans that are kept, and insists on the digest that was approved. */
+/** Loads a run's plan from the plan store, and verifies that it still has the approved digest. */
 @ApplicationScoped
 class StoredPlans implements FrozenPlans {
 

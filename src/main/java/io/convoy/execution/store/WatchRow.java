@@ -9,7 +9,10 @@ import java.util.UUID;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicUpdate;
 
-/** A row of {@code run_watch}. Looks, claims and people write different columns of it, each only its own. */
+/**
+ * A row of {@code run_watch}. Drift checks, polls and operators each write different columns, so only changed columns
+ * are updated.
+ */
 @Entity
 @DynamicUpdate
 @Table(name = "run_watch")
@@ -18,11 +21,11 @@ class WatchRow {
     @Id
     UUID run;
 
-    /** Of the next look. */
+    /** When the next drift check is due. */
     @Column(name = "due_at")
     Instant dueAt;
 
-    /** Of the next look, should the run go on to another step. */
+    /** The earliest time of the next drift check if the run moves to another step before {@code dueAt}. */
     @Column(name = "soonest_at")
     Instant soonestAt;
 

@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** What is seen of the clusters in runs, and what is untold in {@code run}; written in the caller's transaction. */
+/**
+ * Stores the schedule and results of drift checks, including the unreported drift in the {@code run} table. All methods
+ * join the caller's transaction.
+ */
 @ApplicationScoped
 public class WatchStore implements PanacheRepositoryBase<WatchRow, UUID> {
 
     private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
 
-    // Whoever comes second finds the row taken by the first one's new times.
+    // If two instances race, the second sees the due times that the first has set and claims nothing.
     private static final String TAKE = """
             insert into run_watch as watch (run, due_at, soonest_at, step)
             select run.id, cast(:due as timestamptz), cast(:soonest as timestamptz), run.step
@@ -40,16 +43,25 @@ public class WatchStore implements PanacheRepositoryBase<WatchRow, UUID> {
 
     private static final String NOTHING_UNTOLD = "update run set differences = '[]' where id = :run";
 
-    /** What is known of the differences of one run. */
+    /**
+     * The drift of one run.
+     *
+     * @param observed the differences that the last check found
+     * @param reported the differences that were reported to the operator and are not yet accepted
+     * @param accepted the differences with which an operator has continued the run
+     */
     public record Known(List<Difference> seen, List<Difference> told, List<Difference> accepted) {
 
-        /** All that is accepted once what was told is. */
+        /** Returns the drift that will be accepted once the operator accepts the reported differences. */
         public List<Difference> afterwards() {
             return Stream.concat(accepted.stream(), told.stream()).toList();
         }
     }
 
-    /** Runs at whose clusters the caller shall look now; nobody else will before {@code due}. */
+    /**
+     * Claims the runs whose drift check is due. No other instance checks them before {@code dueAt}, or before {@code
+     * soonestAt} if the run moves to another step.
+     */
     public List<RunId> take(Instant now, Instant soonest, Instant due, int most) {
         List<?> runs = getEntityManager()
                 .createNativeQuery(TAKE)
@@ -61,14 +73,14 @@ public class WatchStore implements PanacheRepositoryBase<WatchRow, UUID> {
         return runs.stream().map(run -> new RunId((UUID) run)).toList();
     }
 
-    /** Nobody need look at the cluster of this run again. */
+    /** Stops all further drift checks for the run. */
     public void never(RunId run) {
         WatchRow row = findById(run.value());
         row.dueAt = NEVER;
         row.soonestAt = NEVER;
     }
 
-    /** Empty where nobody has looked yet. */
+    /** Returns the run's drift, or empty if no check has been claimed for it yet. */
     public Optional<Known> known(RunId run) {
         return findByIdOptional(run.value())
                 .map(row -> new Known(
@@ -83,7 +95,10 @@ public class WatchStore implements PanacheRepositoryBase<WatchRow, UUID> {
         row.dueAt = due;
     }
 
-    /** To be told at the next safe point, unless the run has gone on meanwhile. */
+    /**
+     * Stores drift for reporting at the run's next safe point. Does nothing if the run has left the given position
+     * meanwhile.
+     */
     public void untold(RunId run, Position at, List<Difference> differences) {
         getEntityManager()
                 .createNativeQuery(UNTOLD)

@@ -1,4 +1,4 @@
-/** Runs, attempts and answers in PostgreSQL. Its doors are {@link RunReport} and {@link RunStore}. */
+/** Stores runs, attempts and gate answers in PostgreSQL. Start with {@link RunReport} and {@link RunStore}. */
 @NullMarked
 package io.convoy.execution.store;
 

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The transactions around every look for what somebody else has changed: one takes it, one notes what it saw.
+ * Runs the transactions around each drift check: one claims the check and one stores its result.
  *
- * <p>A difference counts when two looks in a row have seen it, so that a node that has not heard of the latest yet is believed by
- * nobody; and not when the run went on while somebody looked. It is then left for the run's next claim, which tells of it.
+ * <p>A difference counts only if two consecutive checks find it, which filters out nodes with stale metadata. A result
+ * is discarded if the run advanced during the check. Confirmed drift is stored for the run's next poll, which reports
+ * it.
  */
 @ApplicationScoped
 class ChangeLedger {
@@ -37,20 +38,20 @@ class ChangeLedger {
         this.settings = settings;
     }
 
-    /** Runs at whose clusters the caller has to look, a few at a time. */
+    /** Claims up to {@code limit} runs whose drift check is due. */
     @Transactional
     List<RunId> take(int most, Instant now) {
         return table.take(now, now.plus(settings.again()), now.plus(settings.every()), most);
     }
 
-    /** The run and where it stands; empty where Convoy does not drive it any more. */
+    /** Returns the run and its position, or empty if the run is no longer being polled or its plan is unreadable. */
     @Transactional
     Optional<Watched> watched(RunId id) {
         return store.findRun(id).filter(run -> run.state().isDriven()).flatMap(run -> plans.ifReadable(run)
                 .map(plan -> new Watched(run, Position.of(run, plan))));
     }
 
-    /** Those that nobody has accepted. */
+    /** Returns the differences that no operator has accepted. */
     @Transactional
     List<Difference> unaccepted(RunId run, List<Difference> found) {
         return table.known(run).map(known -> fresh(found, known)).orElse(found);
@@ -67,14 +68,14 @@ class ChangeLedger {
         table.never(run);
     }
 
-    /** Notes what was seen of the cluster while its run stood there. */
+    /** Stores the differences that were found while the run was at the given position. */
     @Transactional
     void settle(Watched watched, List<Difference> found, Instant now) {
         RunId id = watched.run().id();
         boolean wentOn = watched(id)
                 .filter(present -> present.at().isSameAs(watched.at()))
                 .isEmpty();
-        // Read after the run: what was accepted before it went on is known here.
+        // Read the drift after the run, so that it includes everything accepted before the run continued.
         WatchStore.Known known = table.known(id).orElseThrow();
         if (wentOn) {
             table.seen(id, known.seen(), now.plus(settings.again()));
@@ -93,6 +94,6 @@ class ChangeLedger {
         table.seen(id, fresh, now.plus(unsure ? settings.again() : settings.every()));
     }
 
-    /** A run whose cluster is looked at. */
+    /** A run whose cluster is checked for drift, with its position when the check started. */
     record Watched(Run run, Position at) {}
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** One look at the cluster of a run for what somebody else has changed. */
+/** Checks a run's cluster for drift, that is, for changes made outside the run. */
 @ApplicationScoped
 class ChangeLook implements ForeignChanges {
 
@@ -45,7 +45,10 @@ class ChangeLook implements ForeignChanges {
         ledger.watched(run).ifPresent(this::look);
     }
 
-    /** One look is enough here: what it alone has seen is gone at the next, and costs a few seconds. */
+    /**
+     * Checks the cluster once, without a confirming second check. A false positive disappears in the next poll and
+     * costs only a few seconds.
+     */
     @Override
     public List<Difference> unaccepted(RunId run) {
         return ledger.watched(run)
@@ -89,7 +92,7 @@ class ChangeLook implements ForeignChanges {
         }
     }
 
-    /** Empty where the cluster does not answer: such a look is one that has not been taken. */
+    /** Returns the drift, or empty if the cluster cannot be read. A failed check is treated as not having happened. */
     private static Optional<List<Difference>> seen(List<ChangeProbe> probes, Cluster cluster, Watched watched) {
         try {
             return Optional.of(differences(probes, cluster, watched));

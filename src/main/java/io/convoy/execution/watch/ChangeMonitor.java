@@ -8,7 +8,7 @@ import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 
-/** Has the clusters in runs looked at when it is time. */
+/** Periodically starts the drift checks that are due. */
 @ApplicationScoped
 class ChangeMonitor {
 

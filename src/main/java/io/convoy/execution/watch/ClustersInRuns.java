@@ -6,7 +6,7 @@ import io.convoy.inventory.store.ClusterUse;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
-/** A cluster in a run stays as the run's plan knows it. */
+/** Reports a cluster with an active run as in use, so that its inventory entry stays as the run's plan expects. */
 @ApplicationScoped
 class ClustersInRuns implements ClusterUse {
 

@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.List;
 
-/** What others have changed about the cluster of a run, as far as the run has told of it. */
+/** Lists the drift that a run has reported to the operator. */
 @ApplicationScoped
 public class ToldChanges {
 
@@ -17,7 +17,7 @@ public class ToldChanges {
         this.table = table;
     }
 
-    /** A {@link Difference}, and whether somebody has let the run go on with it. */
+    /** A reported {@link Difference}, and whether an operator has accepted it by continuing the run. */
     public record ToldChange(String subject, String expected, String found, boolean accepted) {}
 
     @Transactional

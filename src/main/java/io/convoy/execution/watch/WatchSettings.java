@@ -4,23 +4,25 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** How clusters in runs are watched for what somebody else does to them. */
+/** The configuration of the drift checks on clusters with active runs. */
 @ConfigMapping(prefix = "convoy.execution.watch")
 interface WatchSettings {
 
-    /** Time between two looks at a cluster. */
+    /** The regular interval between two checks of a cluster. */
     @WithDefault("1m")
     Duration every();
 
-    /** Time before a look at what was seen for the first time, and the shortest between two looks. */
+    /**
+     * The delay before a newly found difference is checked again. It is also the minimum interval between two checks.
+     */
     @WithDefault("10s")
     Duration again();
 
-    /** What a look finds out later than this is not believed. */
+    /** The maximum duration of a check. The result of a slower check is discarded as stale. */
     @WithDefault("20s")
     Duration longest();
 
-    /** Looks that this instance takes at the same time. */
+    /** The maximum number of checks that this instance runs concurrently. */
     @WithDefault("16")
     int looksAtOnce();
 }

@@ -1,4 +1,4 @@
-/** Sees what somebody else changes about clusters in runs. Nobody imports it: the container finds what is in it. */
+/** Detects drift: changes that are made to a cluster outside its active run. */
 @NullMarked
 package io.convoy.execution.watch;
 

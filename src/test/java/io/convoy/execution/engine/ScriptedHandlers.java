@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Handlers whose outcomes a test has written down; a step with nothing written is done at once. */
+/** Step handlers whose outcomes a test scripts. A step without a script is done at once. */
 public final class ScriptedHandlers {
 
     private final Map<String, Deque<Outcome>> scripts = new HashMap<>();
@@ -26,30 +26,30 @@ public final class ScriptedHandlers {
     private final Map<String, String> toRemember = new HashMap<>();
     private Optional<Note> lastKnown = Optional.empty();
 
-    /** What a gate's handler remembers. */
+    /** The step memory of a scripted handler. */
     record Note(String text) {}
 
-    /** What a gate's handler shall answer, one after the other. */
+    /** Sets the outcomes that the handler returns, in order, for the gate with this question. */
     public void script(String question, Outcome... outcomes) {
         scripts.put(question, new ArrayDeque<>(List.of(outcomes)));
     }
 
-    /** What a gate's handler shall throw, once. */
+    /** Makes the handler throw once for the gate with this question. */
     void failing(String question, RuntimeException failure) {
         failures.put(question, failure);
     }
 
-    /** What a gate's handler shall remember of its next call, whatever comes of that. */
+    /** Makes the handler store the text in the step memory at its next call for this gate, whatever the outcome is. */
     void remembering(String question, String text) {
         toRemember.put(question, text);
     }
 
-    /** What the last called handler was told that it had remembered. */
+    /** Returns the step memory that the most recently called handler received. */
     Optional<Note> lastKnown() {
         return lastKnown;
     }
 
-    /** The questions of the gates whose handlers were called, in that order. */
+    /** Returns the questions of the gates whose handlers were called, in call order. */
     public List<String> calls() {
         return calls;
     }
@@ -64,7 +64,7 @@ public final class ScriptedHandlers {
         return StepHandlers.of(all);
     }
 
-    @SuppressWarnings("unchecked") // a permitted subclass of Step, or of one of its families
+    @SuppressWarnings("unchecked") // Each type is a permitted subclass of Step or of one of its sealed subtypes.
     private static Stream<Class<? extends Step>> variants(Class<?> type) {
         return type.isSealed()
                 ? Arrays.stream(type.getPermittedSubclasses()).flatMap(ScriptedHandlers::variants)

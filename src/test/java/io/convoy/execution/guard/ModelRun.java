@@ -30,8 +30,9 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * Carries out one plan on a {@link ModelWorld}, with faults between polls and an operator who uses only legal ways out: repair,
- * waiver, rollback and override. Abandoning is legal in every state, so it does not count as an end here.
+ * Runs one plan on a {@link ModelWorld}, with faults between polls. A simulated operator uses only the permitted
+ * remedies: repair, waiver, rollback and override. Abandoning a run is permitted in every state, so it does not count
+ * as an end here.
  */
 public final class ModelRun {
 
@@ -66,7 +67,7 @@ public final class ModelRun {
         this.isCareless = faults > 0 && random.nextInt(4) == 0;
     }
 
-    /** Asserts that no seed loses data that the operator did not name, and that every seed ends. */
+    /** Asserts for every seed that the run ends and loses no data except what the operator accepted by name. */
     public static void assertSafe(Function<Random, ModelWorld> worlds) {
         for (long seed = 0; seed < SEEDS; seed++) {
             ModelWorld world = worlds.apply(seeded(seed));
@@ -83,7 +84,7 @@ public final class ModelRun {
         }
     }
 
-    /** Asserts for each guard that some seed of some of these worlds loses data without it. */
+    /** Asserts that each guard is necessary: without it, some seed in one of these worlds loses data. */
     public static void assertEveryGuardIsNeeded(List<Function<Random, ModelWorld>> kinds) {
         Set<String> names = new TreeSet<>();
         kinds.forEach(worlds -> worlds.apply(seeded(0))
@@ -104,12 +105,15 @@ public final class ModelRun {
         });
     }
 
-    /** The first values of {@link Random} hardly differ between neighbouring seeds. */
+    /** Scrambles the seed, because the first values of {@link Random} hardly differ between neighbouring seeds. */
     private static Random seeded(long seed) {
         return new Random(new java.util.SplittableRandom(seed).nextLong());
     }
 
-    /** Rollbacks from the last steps that allow one have the most to lose, so half of all start there. */
+    /**
+     * Picks the step at which the run is rolled back. Late rollbacks can lose the most, so half of them start in the
+     * last three reversible steps.
+     */
     private int pickTurningStep() {
         ChangePlan plan = world.plan();
         int last = plan.pointOfNoReturn()

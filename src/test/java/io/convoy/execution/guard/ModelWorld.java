@@ -11,37 +11,40 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** A simulated cluster with its clients, on which {@link ModelRun} carries out one generated plan. */
+/** A simulated cluster with its clients, on which {@link ModelRun} runs one generated plan. */
 public interface ModelWorld {
 
-    /** The plan that the real planner made for this cluster. */
+    /** Returns the plan that the real planner made for this cluster. */
     ChangePlan plan();
 
     Cluster cluster();
 
-    /** The real guards, reading this world. Their order is the same for every seed. */
+    /** Returns the real guards, which read this simulated cluster. Their order is the same for every seed. */
     List<DeletionGuard> guards();
 
     /**
-     * Polls a step once: by its real handler, or by a model of its effect that deletes whatever it is told to. An unknown kind of step
-     * is an {@link AssertionError}; a {@link RuntimeException} is a failed poll.
+     * Polls a step once, either with its real handler or with a model of its effect that deletes without any check. An
+     * unknown kind of step throws an {@link AssertionError}; a {@link RuntimeException} counts as a failed poll.
      */
     Outcome advance(Step step, StepContext context, JsonMemory memory);
 
-    /** Lets one thing go wrong between two polls, and describes it. */
+    /** Injects one fault between two polls, and returns its description. */
     String injectFault(Random random, Position position);
 
     /** Does what an operator can do about a step that is stuck. Some faults may be permanent. */
     void repair(Random random);
 
-    /** Describes the acknowledged data whose last copy a step has deleted, except what these accepted losses name. */
+    /**
+     * Describes the acknowledged data whose last copy a step has deleted, except for the data that the accepted losses
+     * name.
+     */
     List<String> findLostData(Set<String> acceptedLosses);
 
-    /** Tells whether a careless operator may mark this step as done although it is not, for example a proof. */
+    /** Returns whether a careless operator may mark this step as done although it is not, as with a proof. */
     default boolean canBeSkipped(Step step) {
         return false;
     }
 
-    /** Is told of each position that the run reaches, as the run's stored attempts would show it. */
+    /** Receives each position that the run reaches, as the run's stored attempts would show it. */
     default void observe(Position position) {}
 }

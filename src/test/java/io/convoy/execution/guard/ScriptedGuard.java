@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Guards a gate with the question {@link #STEP}, and objects to what a test has written down for its cluster. */
+/** Guards the gate {@link #STEP}, and raises the objections that a test has scripted for the cluster. */
 @Singleton
 public final class ScriptedGuard implements DeletionGuard {
 

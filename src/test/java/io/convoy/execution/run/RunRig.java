@@ -48,7 +48,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** One run over a real PostgreSQL, with handlers that do as the test says, a clock that it sets, and no waiting. */
+/**
+ * Drives one run against a real PostgreSQL, with scripted handlers and a clock that the test sets, so that no real time
+ * is spent waiting.
+ */
 public final class RunRig {
 
     public static final Actor ANN = new Actor("ann");
@@ -88,7 +91,7 @@ public final class RunRig {
                 .id();
     }
 
-    /** What the container has of it. */
+    /** Holds the beans that a rig needs from the CDI container, and creates rigs. */
     @Dependent
     public static class Parts {
 
@@ -120,7 +123,7 @@ public final class RunRig {
             this.clock = clock;
         }
 
-        /** Begins a run of a cluster of its own. */
+        /** Imports a new cluster and starts a run for it. */
         public RunRig begin(Function<ClusterName, ChangePlan> planned) {
             String name = "run-" + UUID.randomUUID().toString().substring(0, 8);
             String file = InventoryExport.yaml(new Fleet(name, List.of(TestClusters.moving(name))));
@@ -130,7 +133,10 @@ public final class RunRig {
         }
     }
 
-    /** Ends the run, and asks the checker, who also tells of nobody having admitted it, what it thinks of its history. */
+    /**
+     * Asserts that the run's audit history breaks no rule, and ends the run. The admission rule is ignored, because the
+     * rig starts runs without admission.
+     */
     public void end() {
         HistoryCheck check = new HistoryCheck();
         entries().forEach(check::add);
@@ -147,7 +153,10 @@ public final class RunRig {
         runner.advance(turn());
     }
 
-    /** As the dispatcher would, with the clock put forward to each next look, until nothing is left to do. */
+    /**
+     * Polls the run as the dispatcher would, moving the clock to each due time, until no poll is scheduled or 50 have
+     * been made.
+     */
     public void drive() {
         for (int looks = 0; looks < 50 && triggers.next.isPresent(); looks++) {
             Instant next = triggers.next.get();
@@ -167,7 +176,7 @@ public final class RunRig {
         return inTransaction(() -> runs.find(run)).orElseThrow().state();
     }
 
-    /** What somebody asks of the run. */
+    /** Executes an operator's command in a new transaction. */
     public void ask(Consumer<Runs> wish) {
         QuarkusTransaction.requiringNew().run(() -> wish.accept(runs));
     }
@@ -176,7 +185,7 @@ public final class RunRig {
         return inTransaction(() -> store.attempts(run, new StepId(step), direction));
     }
 
-    /** What is remembered of a step on its way forward, as JSON. */
+    /** Returns the step memory of the forward direction, as JSON. */
     public Optional<String> memory(String step) {
         return inTransaction(() -> store.memory(run, new StepId(step), RunState.Direction.FORWARD))
                 .before();
@@ -214,7 +223,7 @@ public final class RunRig {
         return QuarkusTransaction.requiringNew().call(work);
     }
 
-    /** What the container's proxy does for the real one. */
+    /** Adds the transactions that the container's interceptor provides for the real ledger. */
     private final class LedgerInTransactions extends RunLedger {
 
         LedgerInTransactions(ConfirmationStore confirmations, NoteStore notes) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Has handlers carry out single steps on a real cluster, as the runner would, without a server. */
+/** Runs single steps on a real cluster by polling their handlers, as the engine would, but without a Convoy server. */
 public final class StepDriver {
 
     public static final RunId RUN = new RunId(new UUID(0, 1));
@@ -34,7 +34,11 @@ public final class StepDriver {
     private RunState.Direction direction = RunState.Direction.FORWARD;
     private Outcome last = Outcome.waiting("not begun", Duration.ZERO);
 
-    /** @param endsAttempt which exceptions are, as for the runner, the end of an attempt only; others end the test */
+    /**
+     * Creates a driver.
+     *
+     * @param endsAttempt selects the exceptions that, as in the engine, only end an attempt; all others fail the test
+     */
     public StepDriver(Cluster cluster, Patience patience, Predicate<RuntimeException> endsAttempt) {
         this.cluster = cluster;
         this.patience = patience;
@@ -42,15 +46,16 @@ public final class StepDriver {
     }
 
     /**
-     * How long a step may take here.
+     * The time limits for polling a step.
      *
-     * @param mostPause between two calls of a handler, even if it asks for a longer one
+     * @param timeout how long the step may take
+     * @param maxPause the longest pause between two polls, even if the handler asks for a longer one
      */
     public record Patience(Duration limit, Duration mostPause) {}
 
-    /** Until it is done; fails at any other end. */
+    /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
     public <S extends Step> List<String> complete(StepHandler<S, ?> handler, S step) {
-        // As the runner does, it asks again while something is in the way.
+        // Like the engine, the driver keeps polling a blocked step.
         Outcome end =
                 until(handler, step, outcome -> outcome instanceof Outcome.Done || outcome instanceof Outcome.Failed);
         if (end instanceof Outcome.Done done) {
@@ -59,13 +64,13 @@ public final class StepDriver {
         throw new AssertionError(step + " ended with " + end);
     }
 
-    /** Begins the step anew and calls the handler until its outcome is as wished. */
+    /** Starts the step with empty memory, and polls it until its outcome meets the condition. */
     public <S extends Step> Outcome until(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         forget();
         return goOn(handler, step, wish);
     }
 
-    /** As {@link #until}, with what was remembered so far. */
+    /** Polls the step until its outcome meets the condition, keeping the step memory of earlier polls. */
     public <S extends Step> Outcome goOn(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         await().atMost(patience.limit())
                 .pollInSameThread()
@@ -75,7 +80,10 @@ public final class StepDriver {
         return last;
     }
 
-    /** A step that has given up never gets any further by itself: the test ends with its reason, at once. */
+    /**
+     * Polls once and asserts the condition. A permanent failure ends the test at once with its reason, because the step
+     * would never recover.
+     */
     private <S extends Step> void look(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         Outcome seen = call(handler, step);
         boolean wished = wish.test(seen);
@@ -85,22 +93,22 @@ public final class StepDriver {
         assertThat(wished).as("%s: %s", step, seen).isTrue();
     }
 
-    /** From now on handlers are told that the run is being rolled back. */
+    /** Makes all later polls part of a rollback. */
     public void turnBack() {
         direction = RunState.Direction.BACK;
     }
 
-    /** What the steps of this driver's run have kept so far. */
+    /** Returns the run notes that the steps have stored so far. */
     public RunNotes notes() {
         return notes;
     }
 
-    /** Begins another run, which has no notes. */
+    /** Starts another run, with empty run notes. */
     public void beginRun() {
         notes = JsonNotes.empty();
     }
 
-    /** Overrules the objections on which an outcome waits, as an operator would. */
+    /** Waives the objections on which an outcome waits, as an operator would. */
     public void overrule(Outcome outcome) {
         assertThat(StepObjections.listIn(outcome))
                 .as("objections of %s", outcome)
@@ -131,7 +139,7 @@ public final class StepDriver {
         };
     }
 
-    /** What handlers have remembered is forgotten. */
+    /** Clears the step memory. */
     public void forget() {
         memory = Optional.empty();
     }

@@ -2,7 +2,9 @@ package io.convoy.execution.store;
 
 import java.util.Optional;
 
-/** What a step remembers, as the look after the next Convoy's start is told it. */
+/**
+ * Serialises step memory to JSON and reads it back, as happens between two polls with a restart of Convoy in between.
+ */
 public final class Remembered {
 
     private Remembered() {}
