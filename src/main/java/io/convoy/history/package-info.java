@@ -1,4 +1,7 @@
-/** An independent check, from the audit alone, that a program kept its promises. Shares no code with what decides. */
+/**
+ * Verifies from the audit log alone that a program obeyed its rules. To be an independent check, it shares no code with
+ * the components that make the decisions.
+ */
 @NullMarked
 package io.convoy.history;
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.audit.AuditEntry;
 import java.time.Instant;
 
-/** An audit entry with its details read. */
+/** An audit entry with its JSON details parsed. */
 public record Act(long sequence, Instant at, String word, String subject, JsonNode details) {
 
     public static final String ADMITTED = "run.admitted";
@@ -16,7 +16,11 @@ public record Act(long sequence, Instant at, String word, String subject, JsonNo
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CLUSTER = "cluster:";
 
-    /** Throws {@link IllegalArgumentException} where its details are not JSON. */
+    /**
+     * Parses an audit entry.
+     *
+     * @throws IllegalArgumentException if its details are not JSON
+     */
     public static Act of(AuditEntry entry) {
         return new Act(
                 entry.sequence(),
@@ -38,7 +42,7 @@ public record Act(long sequence, Instant at, String word, String subject, JsonNo
         return word.equals(other);
     }
 
-    /** Its subject, where that is a cluster: written with its kind or without. */
+    /** Returns the subject as a cluster name, without the optional {@code cluster:} prefix. */
     public String cluster() {
         return subject.startsWith(CLUSTER) ? subject.substring(CLUSTER.length()) : subject;
     }

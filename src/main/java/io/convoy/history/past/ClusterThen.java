@@ -3,7 +3,7 @@ package io.convoy.history.past;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What is remembered of a cluster. */
+/** The state of a cluster as reconstructed from the audit entries replayed so far. */
 public final class ClusterThen {
 
     private final String name;
@@ -17,10 +17,14 @@ public final class ClusterThen {
     private boolean takenUpAgain;
     private long lastAdmission;
 
-    /** A plan that somebody has approved. */
+    /**
+     * An approval of a plan.
+     *
+     * @param endedBy the event that withdrew or replaced the approval, if any
+     */
     public record Approved(String digest, Instant at, Optional<Act> endedBy) {}
 
-    /** How its last run ended. */
+    /** The end of a run, with the event that ended it. */
     public record Ending(String run, boolean succeeded, Act by) {}
 
     public ClusterThen(String name) {
@@ -31,7 +35,10 @@ public final class ClusterThen {
         return name;
     }
 
-    /** As it was last recorded; empty once the inventory has changed it. */
+    /**
+     * Returns the attributes recorded at the cluster's last admission, or empty if an inventory import has changed the
+     * cluster since.
+     */
     public Optional<SubjectThen> subject() {
         return subject;
     }
@@ -44,7 +51,7 @@ public final class ClusterThen {
         return approved;
     }
 
-    /** The approval before the present one, or before there was none. */
+    /** Returns the approval that was last withdrawn or replaced. */
     public Optional<Approved> approvedBefore() {
         return approvedBefore;
     }
@@ -76,7 +83,7 @@ public final class ClusterThen {
         return run;
     }
 
-    /** The entry of its last admission; 0 before the first. */
+    /** Returns the sequence number of the cluster's last admission, or 0 if it was never admitted. */
     public long lastAdmission() {
         return lastAdmission;
     }
@@ -92,7 +99,7 @@ public final class ClusterThen {
         ending = Optional.empty();
     }
 
-    /** Notes the wave that it is admitted in, and answers the one before. */
+    /** Records the wave in which the cluster is admitted, and returns its previous wave. */
     public Optional<String> joinedWave(String next) {
         Optional<String> before = wave;
         wave = Optional.of(next);
@@ -108,7 +115,9 @@ public final class ClusterThen {
         ending = Optional.of(new Ending(ended.id(), succeeded, by));
     }
 
-    /** Since when nothing of it is left to do in the program; empty where something is. */
+    /**
+     * Returns since when the cluster has been finished or skipped, or empty if the program still has work to do on it.
+     */
     public Optional<Instant> settledSince() {
         if (run.isPresent()) {
             return Optional.empty();
@@ -124,7 +133,7 @@ public final class ClusterThen {
                 : ending.filter(Ending::succeeded).map(end -> end.by().at());
     }
 
-    /** Whether it has been taken up again, or approved again, since its last run ended. */
+    /** Returns whether an operator has retried or approved the cluster again since its last run ended. */
     public boolean isToGoAgain() {
         return ending.filter(end -> takenUpAgain || isApprovedSince(end)).isPresent();
     }

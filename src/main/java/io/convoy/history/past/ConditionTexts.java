@@ -3,7 +3,10 @@ package io.convoy.history.past;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parts a selector at its semicolons, but for those in the quoted name of a label: {@code label:"a;b"=c; tier=gold}. */
+/**
+ * Splits a selector at its semicolons, except for those inside a quoted label name, as in {@code label:"a;b"=c;
+ * tier=gold}.
+ */
 final class ConditionTexts {
 
     private static final String LABEL = "label:";

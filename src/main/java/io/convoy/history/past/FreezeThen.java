@@ -2,7 +2,7 @@ package io.convoy.history.past;
 
 import java.time.Instant;
 
-/** A freeze of the program's document. */
+/** A change freeze in the recorded program. */
 public record FreezeThen(String name, SelectorThen select, Opening span) {
 
     public boolean touches(Instant from, Instant to) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What was taken for a while and is to be given back: schema freezes, permits, throttles. */
+/** Tracks the schema freezes, throttles and permits that the replayed audit entries have acquired and released. */
 public final class Leases {
 
     public static final String FREEZE = "schema freeze";
@@ -17,7 +17,7 @@ public final class Leases {
     private final Map<String, Map<String, Instant>> permits = new HashMap<>();
     private long taken;
 
-    /** Something that a run has set on a cluster. */
+    /** A temporary setting that a run has applied to a cluster. */
     public record Lease(String kind, String cluster, String run, Act by) {}
 
     public void add(Act act) {
@@ -44,7 +44,7 @@ public final class Leases {
         return new ArrayList<>(ofRuns.values());
     }
 
-    /** The permits that were neither given back nor have expired. */
+    /** Returns the ids of the cluster's permits that have neither been returned nor expired. */
     public List<String> permits(String cluster, Instant at) {
         Map<String, Instant> granted = permits.getOrDefault(cluster, new HashMap<>());
         granted.values().removeIf(expires -> !expires.isAfter(at));

@@ -3,10 +3,14 @@ package io.convoy.history.past;
 import io.convoy.base.ByteSize;
 import java.util.Optional;
 
-/** One bound of the program's document. */
+/**
+ * One concurrency limit in the recorded program.
+ *
+ * @param onlyValue if present, the only value of the dimension to which the limit applies
+ */
 public record LimitThen(String dimension, Optional<String> only, Measured measured, long most) {
 
-    /** What is counted. */
+    /** The quantity that a limit counts. */
     public enum Measured {
         CLUSTERS,
         NODES,
@@ -18,7 +22,7 @@ public record LimitThen(String dimension, Optional<String> only, Measured measur
         return only.isEmpty() || only.get().equals(value);
     }
 
-    /** How much of it a cluster takes when it starts. */
+    /** Returns how much of the limit a cluster consumes when it starts. */
     public long takenBy(SubjectThen subject, long nodeRate) {
         return switch (measured) {
             case CLUSTERS -> 1;

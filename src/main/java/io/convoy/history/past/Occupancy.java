@@ -6,7 +6,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Who counts under the limits, by dimension and value: those that move, and those that have moved and soak. */
+/**
+ * Tracks which clusters count against the limits, by dimension and value: those that are migrating, and those that are
+ * migrated and still soaking.
+ */
 public final class Occupancy {
 
     private static final Tally NOBODY = new Tally();
@@ -55,7 +58,7 @@ public final class Occupancy {
         }
     }
 
-    /** It is to move again, or does. */
+    /** Ends a cluster's soak early, because the cluster is about to be migrated again. */
     public void noLongerSoaks(String cluster) {
         Soaking ended = soaking.remove(cluster);
         if (ended != null) {
@@ -63,7 +66,7 @@ public final class Occupancy {
         }
     }
 
-    /** Lets those go that have soaked as long as the program asks. */
+    /** Removes the clusters whose soak time has elapsed at the given instant. */
     public void settle(ProgramThen program, Instant at) {
         for (Iterator<Soaking> all = soaking.values().iterator(); all.hasNext(); ) {
             Soaking one = all.next();

@@ -2,7 +2,7 @@ package io.convoy.history.past;
 
 import java.time.Instant;
 
-/** A stretch of time, its end not included. */
+/** A time interval that includes its start and excludes its end. */
 public record Opening(Instant from, Instant to) {
 
     public boolean holds(Instant at) {

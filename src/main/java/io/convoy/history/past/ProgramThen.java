@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The program as its document read at some time.
+ * One version of the program document, as recorded in the audit log.
  *
- * @param since the entry that brought it; 0 before the first
- * @param nodeRate bytes per second that a node is reckoned to copy
+ * @param sinceSequence the audit entry that introduced this version; 0 for the default program
+ * @param nodeRate the assumed copy rate of one node, in bytes per second
  */
 public record ProgramThen(
         long since,
@@ -30,7 +30,7 @@ public record ProgramThen(
         return waves.stream().filter(wave -> wave.name().equals(name)).findFirst();
     }
 
-    /** The wave that names the cluster, or else the first that selects it. */
+    /** Returns the wave that lists the cluster by name or, failing that, the first wave whose selector matches it. */
     public Optional<WaveThen> waveOf(SubjectThen subject) {
         Optional<WaveThen> naming = waves.stream()
                 .filter(wave -> wave.clusters().contains(subject.name()))

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A run that has not ended. */
+/** An active run as reconstructed from the audit entries replayed so far. */
 public final class RunThen {
 
     private final String id;
@@ -16,7 +16,7 @@ public final class RunThen {
     private Optional<String> turnedBackBy = Optional.empty();
     private boolean pastReturn;
 
-    /** What was recorded when it was admitted. */
+    /** The facts that were recorded when the run was admitted. */
     public record Admission(SubjectThen subject, String wave, Duration soak, long sequence) {}
 
     public RunThen(String id, String planDigest) {
@@ -44,7 +44,10 @@ public final class RunThen {
                 act.sequence()));
     }
 
-    /** How long its cluster is watched: as its wave says by now, or said when it was admitted. */
+    /**
+     * Returns the soak time of the run's cluster: that of its wave in the given program or, if the wave is gone, the
+     * one recorded at admission.
+     */
     Duration soakUnder(ProgramThen program) {
         return admission
                 .map(admitted -> program.waveOf(admitted.subject())
@@ -54,7 +57,7 @@ public final class RunThen {
                 .orElse(Duration.ZERO);
     }
 
-    /** The entry that made it stand still; empty while it goes on. */
+    /** Describes the audit entry that stopped the run, or returns empty if the run is not stopped. */
     public Optional<String> stoodStillBy() {
         return stoodStillBy;
     }
@@ -87,13 +90,16 @@ public final class RunThen {
         return steps.computeIfAbsent(way + " " + step, key -> new Tries(step, way));
     }
 
-    /** The attempts that a failure without a direction is about. */
+    /**
+     * Returns the attempts to which a failure entry refers, which records no direction: the undo attempts if one is
+     * open, otherwise the forward attempts.
+     */
     public Tries triesUnderWay(String step) {
         Tries back = tries(step, Way.BACK);
         return back.isOpen() ? back : tries(step, Way.FORWARD);
     }
 
-    /** Another step that is under way in the same direction. */
+    /** Returns another step that has an open attempt in the same direction, if any. */
     public Optional<Tries> otherUnderWay(Tries one) {
         return steps.values().stream()
                 .filter(other -> other != one && other.way() == one.way() && other.isOpen())

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which clusters a selector of the program's document meant. */
+/** A cluster selector in the recorded program. A cluster matches if it meets all conditions. */
 public record SelectorThen(List<Predicate<SubjectThen>> conditions) {
 
     public static final SelectorThen ALL = new SelectorThen(List.of());
@@ -73,7 +73,10 @@ public record SelectorThen(List<Predicate<SubjectThen>> conditions) {
         return sign.equals("!=") ? among.negate() : among;
     }
 
-    /** What stands between two stars, once found, is looked for no more: {@code (?>…)} keeps many stars as cheap as one. */
+    /**
+     * Compiles a pattern with {@code *} wildcards. The atomic groups {@code (?>…)} prevent backtracking, so many
+     * wildcards cost no more than one.
+     */
     private static Predicate<String> pattern(String value) {
         String[] pieces = value.split("\\*", -1);
         if (pieces.length == 1) {

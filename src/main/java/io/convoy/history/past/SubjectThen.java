@@ -6,7 +6,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A cluster as it was recorded when it was admitted. */
+/**
+ * A cluster's attributes as recorded in the audit entry of its admission.
+ *
+ * @param traits the cluster's values in each dimension, such as its regions
+ */
 public record SubjectThen(String name, long nodes, long dataBytes, Map<String, Set<String>> traits) {
 
     public SubjectThen {

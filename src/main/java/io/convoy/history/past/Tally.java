@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The clusters that move or soak and share one value of a dimension. */
+/** The migrating or soaking clusters that share one value of a dimension, such as one region. */
 public final class Tally {
 
     private static final int MOST_NAMED = 10;

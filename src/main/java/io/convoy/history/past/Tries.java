@@ -2,7 +2,7 @@ package io.convoy.history.past;
 
 import java.util.Optional;
 
-/** The attempts at one step of a run in one direction. */
+/** Tracks the attempts at one step of a run in one direction, as the audit log records them. */
 public final class Tries {
 
     private final String step;
@@ -24,7 +24,7 @@ public final class Tries {
         return way;
     }
 
-    /** The number of the last attempt; 0 before the first. */
+    /** Returns the number of the last attempt, or 0 if there was none. */
     public long last() {
         return last;
     }

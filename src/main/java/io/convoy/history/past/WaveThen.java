@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A wave of the program's document.
+ * A wave in the recorded program.
  *
- * @param clusters that it names, in their order
- * @param inOrder whether its clusters are considered as it names them
+ * @param clusters the clusters that the wave lists by name, in their order
+ * @param inOrder whether the clusters are admitted in the listed order
  */
 public record WaveThen(
         String name,

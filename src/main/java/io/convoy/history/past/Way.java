@@ -1,6 +1,6 @@
 package io.convoy.history.past;
 
-/** Which way a run goes through its steps. */
+/** The direction of a step as recorded in the audit log: execution or rollback. */
 public enum Way {
     FORWARD,
     BACK

@@ -3,12 +3,14 @@ package io.convoy.history.past;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A change window of the program's document: for which clusters, and its opening at an instant. */
+/** A change window in the recorded program: the clusters to which it applies, and when it is open. */
 public record WindowThen(SelectorThen select, Schedule schedule) {
 
-    /** When it opens. */
+    /** Determines when a window is open. */
     public interface Schedule {
-        /** The opening that holds the instant; the one that ends last, where there are several. */
+        /**
+         * Returns the open interval that contains the instant. If there are several, it returns the one that ends last.
+         */
         Optional<Opening> at(Instant instant);
     }
 }

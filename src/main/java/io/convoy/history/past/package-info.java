@@ -1,4 +1,4 @@
-/** What the audit log's entries say of programs, waves, clusters and runs. Everybody may know these values. */
+/** The programs, waves, clusters and runs that are reconstructed from audit entries. */
 @NullMarked
 package io.convoy.history.past;
 

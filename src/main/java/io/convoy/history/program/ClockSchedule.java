@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Opens on days from one time of the wall clock to another; to the next day's, where that is not later. */
+/**
+ * A window that opens on the given weekdays between two local times. If the end time is not after the start time, the
+ * window closes on the next day.
+ */
 record ClockSchedule(ZoneId zone, Set<DayOfWeek> days, LocalTime from, LocalTime to) implements WindowThen.Schedule {
 
     ClockSchedule {

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Opens by a cron expression, for a while. Remembers the opening, or the pause, that the last question was about. */
+/**
+ * A window that opens according to a cron expression and stays open for a fixed duration. It caches the open or closed
+ * interval around the last instant queried.
+ */
 final class CronSchedule implements WindowThen.Schedule {
 
     private final ZoneId zone;
@@ -44,7 +47,7 @@ final class CronSchedule implements WindowThen.Schedule {
 
     private void look(Instant instant) {
         ZonedDateTime minute = instant.atZone(zone).truncatedTo(ChronoUnit.MINUTES);
-        // The last execution is one before the instant that is asked for: asked from the next minute, this one counts.
+        // lastExecution returns only earlier times, so query from the next minute to include the current one.
         Stream.concat(
                         times.lastExecution(minute.plusMinutes(1)).map(ZonedDateTime::toInstant).stream(),
                         skipped(zone.getRules().previousTransition(instant.plusNanos(1))))
@@ -60,12 +63,15 @@ final class CronSchedule implements WindowThen.Schedule {
         }
     }
 
-    /** The moment in which the clock is put forward, where the window would have opened in the hour that is skipped. */
+    /**
+     * Returns the instant of a daylight saving transition if the window would have opened in the hour that the
+     * transition skips.
+     */
     private Stream<Instant> skipped(@Nullable ZoneOffsetTransition change) {
         if (change == null || !change.isGap()) {
             return Stream.empty();
         }
-        // By a clock that is never changed: the one on the wall lacks these times.
+        // Evaluate the skipped local times in UTC, because they do not exist in the window's zone.
         ZonedDateTime end = change.getDateTimeAfter().atZone(ZoneOffset.UTC);
         return times
                 .nextExecution(change.getDateTimeBefore().atZone(ZoneOffset.UTC).minusNanos(1))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the limits of the program's document. */
+/** Reads the limits from a recorded program document. */
 final class LimitReader {
 
     private static final String FLEET = "fleet";

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The windows and freezes of one cluster. */
+/** The windows and change freezes of the recorded program that apply to one cluster. */
 public record OpenTimes(List<WindowThen> windows, List<FreezeThen> freezes) {
 
     public static OpenTimes of(ProgramThen program, SubjectThen subject) {
@@ -24,7 +24,7 @@ public record OpenTimes(List<WindowThen> windows, List<FreezeThen> freezes) {
                         .toList());
     }
 
-    /** Why it is not open from an instant on for so long; empty where it is. */
+    /** Returns why the cluster may not be changed throughout the given period, or empty if it may. */
     public Optional<String> closed(Instant from, Duration length) {
         Instant to = from.plus(length);
         Optional<String> frozen = freezes.stream()
@@ -34,7 +34,9 @@ public record OpenTimes(List<WindowThen> windows, List<FreezeThen> freezes) {
         return frozen.or(() -> windows.isEmpty() ? Optional.empty() : outside(from, to));
     }
 
-    /** Goes from one opening to the next that begins before it ends. */
+    /**
+     * Checks that the period is covered by windows, following each opening to the next one that adjoins or overlaps it.
+     */
     private Optional<String> outside(Instant from, Instant to) {
         Instant reached = from;
         do {

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the program's document. */
+/** Parses a program document that is recorded in the audit log. */
 public final class ProgramReader {
 
     private static final String USUAL_NODE_RATE = "20MiB";
 
     private ProgramReader() {}
 
-    /** What holds before anybody has said anything: one cluster at a time, and no waves. */
+    /** Returns the program that applies before any has been recorded: one cluster at a time, and no waves. */
     public static ProgramThen silence() {
         return read(0, "{}");
     }

@@ -9,14 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Single openings by the wall clock. */
+/** A window that consists of a fixed list of intervals. */
 record SpanSchedule(List<Opening> openings) implements WindowThen.Schedule {
 
     SpanSchedule {
         openings = List.copyOf(openings);
     }
 
-    /** Reads {@code 2026-12-01T22:00/2026-12-02T04:00}. */
+    /** Parses an interval of local times, such as {@code 2026-12-01T22:00/2026-12-02T04:00}. */
     static Opening read(String text, ZoneId zone) {
         String[] ends = text.split("/", -1);
         return new Opening(

@@ -14,7 +14,7 @@ import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Reads the windows and freezes of the program's document. */
+/** Reads the windows and change freezes from a recorded program document. */
 final class TimeReader {
 
     private TimeReader() {}

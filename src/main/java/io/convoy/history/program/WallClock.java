@@ -5,7 +5,10 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 
-/** Wall clocks as windows mean them: a time that a night does not have, since the clock was put forward, is the moment of that. */
+/**
+ * Converts a window's local times to instants. A time that a daylight saving transition skips maps to the instant of
+ * that transition.
+ */
 final class WallClock {
 
     private WallClock() {}

@@ -1,4 +1,7 @@
-/** Reads the program as it stood at a moment. Its doors are {@link OpenTimes} and {@link ProgramReader}. */
+/**
+ * Parses the versions of the program that the audit log records. Start with {@link RecordedProgramReader} and {@link
+ * RecordedClusterCalendar}.
+ */
 @NullMarked
 package io.convoy.history.program;
 

@@ -6,7 +6,7 @@ import io.convoy.history.past.RunThen;
 import java.util.List;
 import java.util.Optional;
 
-/** Steps are those of a run that was admitted and has not ended. */
+/** Checks that every step is started by a run that was admitted and has not ended. */
 final class AdmittedRule implements Rule {
 
     @Override

@@ -5,7 +5,10 @@ import io.convoy.history.past.ClusterThen;
 import java.util.List;
 import java.util.Optional;
 
-/** What has moved, was rolled back or is skipped starts again only when somebody has said so. */
+/**
+ * Checks that a migrated, rolled-back or skipped cluster starts again only after an operator has approved or retried
+ * it.
+ */
 final class AgainRule implements Rule {
 
     @Override

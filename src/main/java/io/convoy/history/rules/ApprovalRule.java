@@ -8,7 +8,7 @@ import io.convoy.history.past.RunThen;
 import java.util.List;
 import java.util.Optional;
 
-/** Nothing starts without an approval that stands, of just the plan that is run. */
+/** Checks that a run starts only with an active approval of exactly the plan that it executes. */
 final class ApprovalRule implements Rule {
 
     @Override

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A cluster starts after those that it waits for have moved and soaked. Judged among clusters that the history has seen
- * admitted: one that is admitted for the first time shows which ones should have waited for it.
+ * Checks that a cluster starts only after its prerequisites have been migrated and have soaked. The audit log shows a
+ * cluster's attributes only once it is admitted, so a first admission is also checked against earlier clusters that
+ * should have waited for it.
  */
 final class DependencyRule implements Rule {
 

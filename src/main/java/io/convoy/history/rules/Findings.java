@@ -3,7 +3,7 @@ package io.convoy.history.rules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Violations: the first ones in words, all of them counted. */
+/** Counts all violations and retains the first ones for the report. */
 final class Findings {
 
     private final List<Violation> told;

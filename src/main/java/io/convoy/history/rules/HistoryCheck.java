@@ -7,18 +7,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Reads a history from its first entry on and proves that the program's promises were kept. For each entry:
+ * Replays the audit log from its first entry and checks that the program's rules were obeyed. For each entry:
  *
  * <ol>
- *   <li>every rule judges the act by the past as it stood before it;
- *   <li>the act becomes part of the past.
- * </ol>
- *
- * Remembers what is open, and one line for each cluster. Not for use by several threads.
+ * <li>Every rule checks the event against the state before it.
+ * <li>The event is applied to the state.
+ * </ol> The state holds only open items and one record per cluster. This class is not thread-safe.
  */
 public final class HistoryCheck {
 
-    /** So many violations are kept in words; the others are counted. */
+    /** The maximum number of violations that a report lists. Further ones are only counted. */
     public static final int MOST_TOLD = 200;
 
     private static final List<Rule> RULES = List.of(
@@ -45,7 +43,7 @@ public final class HistoryCheck {
     private long starts;
     private long steps;
 
-    /** The next entry of the history. */
+    /** Checks and applies the next audit entry. */
     public void add(AuditEntry entry) {
         entries++;
         try {
@@ -61,9 +59,9 @@ public final class HistoryCheck {
     }
 
     /**
-     * The verdict on what was added.
+     * Returns the result for the entries added so far.
      *
-     * @param asOf up to when nothing more has happened
+     * @param asOf the time up to which the audit log is complete
      */
     public HistoryReport report(Instant asOf) {
         Findings all = findings.copy();

@@ -3,13 +3,13 @@ package io.convoy.history.rules;
 import java.util.List;
 
 /**
- * What was checked, and what was found.
+ * The result of checking the audit history.
  *
- * @param starts clusters that were admitted
- * @param steps attempts at steps that were begun
- * @param leases schema freezes, permits and throttles that were taken
- * @param found how many violations there are
- * @param violations the first of them
+ * @param starts the number of admissions
+ * @param steps the number of step attempts that were started
+ * @param leases the number of schema freezes, permits and throttles that were acquired
+ * @param violationCount the total number of violations
+ * @param violations the first violations, up to {@link HistoryCheck#MAX_REPORTED_VIOLATIONS}
  */
 public record HistoryReport(
         long entries, long starts, long steps, long leases, long found, List<Violation> violations) {

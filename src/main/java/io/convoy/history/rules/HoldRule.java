@@ -7,7 +7,7 @@ import io.convoy.history.past.WaveThen;
 import java.util.List;
 import java.util.Optional;
 
-/** Nothing starts and no step begins under a hold. */
+/** Checks that no run and no step starts while a hold applies to its cluster. */
 final class HoldRule implements Rule {
 
     @Override

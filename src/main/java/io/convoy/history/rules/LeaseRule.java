@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What a run has set on its cluster for a while is gone when it has ended. */
+/** Checks that every lease of a run is released once the run has ended. */
 final class LeaseRule implements Rule {
 
     @Override
@@ -17,7 +17,7 @@ final class LeaseRule implements Rule {
         return "lease";
     }
 
-    /** Two runs do not hold the same thing. */
+    /** Reports a run that acquires a lease that another run still holds. */
     @Override
     public List<String> broken(Act act, Past past) {
         String kind =

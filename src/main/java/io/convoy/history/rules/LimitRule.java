@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * No start exceeds a limit, in any dimension, as the limits were then. As only starts take more of them, no limit is exceeded at
- * any instant, but for what moved already when somebody lowered one.
+ * Checks that no admission exceeds a limit that applied at that time, in any dimension. Only admissions increase the
+ * usage, so no limit is ever exceeded, except by runs that were already active when the limit was lowered.
  */
 final class LimitRule implements Rule {
 

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Each attempt at a step is begun once and ends at most once; a step is done at most once; one step at a time. */
+/**
+ * Checks that each attempt starts once and ends at most once, that a step completes at most once, and that a run
+ * executes one step at a time.
+ */
 final class OnceRule implements Rule {
 
     private static final Set<String> ENDS =

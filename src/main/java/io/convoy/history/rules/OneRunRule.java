@@ -4,7 +4,7 @@ import io.convoy.history.past.Act;
 import io.convoy.history.past.ClusterThen;
 import java.util.List;
 
-/** A cluster is in one run at a time. */
+/** Checks that a cluster has at most one active run. */
 final class OneRunRule implements Rule {
 
     @Override

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clusters start, and steps begin on the way forward, within a window and outside every freeze; a step that may not be
- * interrupted begins only when what it takes nine times out of ten fits in: what the server reckoned with, and never less than what
- * is expected of it.
+ * Checks that runs and forward steps start inside a window and outside every change freeze. An uninterruptible step
+ * must also fit into the window with the P90 duration that the server recorded, or with its expected duration if that
+ * is longer.
  */
 final class OpenTimeRule implements Rule {
 
-    /** What was reckoned with where the audit does not say. */
+    /** The ratio of P90 to expected duration that is assumed if the audit entry records no P90. */
     private static final int TWICE = 2;
 
     @Override

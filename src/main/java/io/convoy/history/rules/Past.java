@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the entries so far have made of the program: its document, what people have said, and what is under way. */
+/**
+ * The state reconstructed from the audit entries so far: the program document, the operators' decisions and the active
+ * runs.
+ */
 final class Past {
 
     private final Map<String, Act> waves = new HashMap<>();
@@ -54,7 +57,7 @@ final class Past {
         return program;
     }
 
-    /** The last thing that was said of a wave. */
+    /** Returns the event that last started, paused or aborted the wave. */
     Optional<Act> lastWordOn(String wave) {
         return Optional.ofNullable(waves.get(wave));
     }
@@ -71,7 +74,7 @@ final class Past {
         return course.occupancy();
     }
 
-    /** The entry that last changed the program or the inventory. */
+    /** Returns the sequence number of the entry that last changed the program or the inventory. */
     long lastChange() {
         return Math.max(lastImport, program.since());
     }
@@ -88,13 +91,13 @@ final class Past {
         return clusters.values();
     }
 
-    /** The run that an act names, unless it has ended or was never begun. */
+    /** Returns the run to which an event refers, or empty if that run has ended or never started. */
     Optional<RunThen> run(Act act) {
         return known(act.cluster()).flatMap(ClusterThen::run).filter(run -> run.id()
                 .equals(act.run()));
     }
 
-    /** Those that a wave names, and those that were last admitted in it. */
+    /** Returns the clusters that the wave lists by name, and those whose last admission was in this wave. */
     Collection<ClusterThen> about(WaveThen wave) {
         List<ClusterThen> all = new ArrayList<>();
         wave.clusters().forEach(name -> all.add(known(name).orElseGet(() -> new ClusterThen(name))));
@@ -104,7 +107,10 @@ final class Past {
         return all;
     }
 
-    /** Whether a cluster is one of a wave; one of which nothing is known by now is one that the wave names. */
+    /**
+     * Returns whether a cluster belongs to a wave. A cluster whose attributes are unknown belongs to it only if the
+     * wave lists it by name.
+     */
     boolean isIn(WaveThen wave, ClusterThen cluster) {
         return wave.clusters().contains(cluster.name())
                 || cluster.subject()

@@ -8,7 +8,7 @@ import io.convoy.history.past.Way;
 import java.util.List;
 import java.util.Optional;
 
-/** No more clusters are past their point of no return than may be. */
+/** Checks the limits on how many clusters may be past their point of no return at the same time. */
 final class PastReturnRule implements Rule {
 
     @Override

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A wave's pilots move, and soak, before the rest of it. Judged where the wave names its pilots one by one: which ones a
- * selector put first is not in the history.
+ * Checks that a wave's pilot clusters finish and soak before its other clusters start. It applies only if the wave
+ * lists its pilots by name, because the audit log does not show how a selector ordered the clusters.
  */
 final class PilotRule implements Rule {
 

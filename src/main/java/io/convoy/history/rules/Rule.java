@@ -4,16 +4,20 @@ import io.convoy.history.past.Act;
 import java.time.Instant;
 import java.util.List;
 
-/** One promise. */
+/** One invariant that the audit history must satisfy. */
 interface Rule {
 
-    /** For people and scripts: one word. */
+    /** Returns the rule's short name, which appears in reports. */
     String name();
 
-    /** How an act breaks it, with the past as it was before the act. */
+    /**
+     * Returns a message for each way in which the event violates this rule.
+     *
+     * @param state the state before the event
+     */
     List<String> broken(Act act, Past past);
 
-    /** What is left broken at the end of the history. */
+    /** Returns the violations that become apparent only at the end of the history. */
     default List<Violation> leftOver(Past past, Instant asOf) {
         return List.of();
     }

@@ -8,7 +8,7 @@ import io.convoy.history.past.SubjectThen;
 import io.convoy.history.past.Way;
 import java.util.Optional;
 
-/** What becomes of runs and their steps. */
+/** Applies the audit events of runs and their steps to the replay state. */
 final class RunHistory {
 
     private final Past past;

@@ -4,7 +4,10 @@ import io.convoy.history.past.Act;
 import io.convoy.history.past.Leases;
 import java.util.List;
 
-/** Under a schema freeze no permit is granted or renewed, and none is left when it is enforced. */
+/**
+ * Checks that no permit is granted or renewed during a schema freeze, and that none is open when the freeze is
+ * enforced.
+ */
 final class SchemaFreezeRule implements Rule {
 
     @Override

@@ -4,7 +4,7 @@ import io.convoy.history.past.Act;
 import io.convoy.history.past.RunThen;
 import java.util.List;
 
-/** A run that was paused, or needs attention, begins nothing until somebody lets it go on. */
+/** Checks that a run that is paused or needs attention starts no step until an operator continues it. */
 final class StandingRule implements Rule {
 
     @Override

@@ -3,15 +3,15 @@ package io.convoy.history.rules;
 import java.time.Instant;
 
 /**
- * A promise that was not kept.
+ * A violation of a rule in the audit history.
  *
- * @param sequence of the entry that shows it
- * @param subject the cluster, as a rule
- * @param rule its name, for example {@code limit}
+ * @param sequence the sequence number of the audit entry that shows it
+ * @param subject usually the name of the cluster
+ * @param rule the rule's name, for example {@code limit}
  */
 public record Violation(long sequence, Instant at, String subject, String rule, String what) {
 
-    /** For people. */
+    /** Returns the violation as one line for the operator. */
     public String sentence() {
         return "entry " + sequence + ", " + at + ", " + subject + ": " + what + " [" + rule + "]";
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A wave begins when those that it comes after have ended, and have soaked. */
+/** Checks that a wave starts only after its preceding waves have ended and soaked. */
 final class WaveOrderRule implements Rule {
 
     @Override
@@ -32,7 +32,7 @@ final class WaveOrderRule implements Rule {
                 .toList();
     }
 
-    /** One cluster of the wave that shows it, where there is one. */
+    /** Describes at most one cluster of the preceding wave that has not ended or is still soaking. */
     private static Stream<String> unfinished(WaveThen first, Instant at, Past past) {
         Instant latest = at.minus(first.soak()).plus(Grace.OF_DECISIONS);
         return past.about(first).stream()

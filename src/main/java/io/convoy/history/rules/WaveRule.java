@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Clusters start in their own wave, once it is started, while it is not paused or aborted, and not before its date. */
+/**
+ * Checks that a cluster starts only in its own wave, while that wave is started and neither paused nor aborted, and not
+ * before the wave's start date.
+ */
 final class WaveRule implements Rule {
 
     @Override

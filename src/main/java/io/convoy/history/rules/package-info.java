@@ -1,4 +1,4 @@
-/** What must never have happened, rule by rule. Its door is {@link HistoryCheck}. */
+/** The invariants that the audit history must satisfy, one rule per class. Start with {@link HistoryCheck}. */
 @NullMarked
 package io.convoy.history.rules;
 

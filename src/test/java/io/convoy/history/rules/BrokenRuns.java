@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Stories that break a limit, or in which a run, an effect or a lease goes wrong: the rule, the words that tell of it, the story. */
+/**
+ * Provides audit histories that exceed a limit or mishandle a run, an attempt or a lease. Each case has the violated
+ * rule, a part of the expected message, and the history.
+ */
 final class BrokenRuns {
 
     private BrokenRuns() {}

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Stories in which something starts, or begins, that may not: the rule, the words that tell of it, the story. */
+/**
+ * Provides audit histories in which a run or a step starts although it may not. Each case has the violated rule, a part
+ * of the expected message, and the history.
+ */
 final class BrokenStarts {
 
     private BrokenStarts() {}

@@ -47,7 +47,7 @@ class HistoryCheckTest {
     }
 
     @ParameterizedTest(name = "{0}: {1}")
-    @MethodSource({"io.convoy.history.rules.BrokenStarts#all", "io.convoy.history.rules.BrokenRuns#all"})
+    @MethodSource({"io.convoy.history.rules.InvalidStartHistories#all", "io.convoy.history.rules.InvalidRunHistories#all"})
     void aPlantedViolationIsFound(String rule, String words, Story story) {
         HistoryReport report = story.check();
 
@@ -57,7 +57,7 @@ class HistoryCheckTest {
 
     /** The same stories with what makes them right. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("io.convoy.history.rules.KeptStories#all")
+    @MethodSource("io.convoy.history.rules.ValidHistories#all")
     void whatIsAllowedIsNoViolation(String why, Story story) {
         assertThat(story.check().violations()).isEmpty();
     }

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Stories that look as if they broke a promise, and do not: why, the story. */
+/**
+ * Provides audit histories that come close to violating a rule but are valid. Each case has a description and the
+ * history.
+ */
 final class KeptStories {
 
     private KeptStories() {}

@@ -4,7 +4,7 @@ import static io.convoy.history.rules.Story.run;
 
 import java.util.Map;
 
-/** Programs, details and beginnings that several stories share. */
+/** The programs, entry details and opening entries that several audit histories in the tests share. */
 final class Plots {
 
     static final String TWO_WAVES =
@@ -24,7 +24,7 @@ final class Plots {
             + "'dependencies':[{'clusters':'name=b','after':'name=a','sharing':'region'}]}";
 
     static final Map<String, ?> SLOW = Map.of("interruptible", false, "expected", 3600);
-    /** Reckoned with less than its plan expects. */
+    /** The details of a step that was admitted with a shorter duration than its plan expects. */
     static final Map<String, ?> HASTY = Map.of("interruptible", false, "expected", 3600, "longest", 60);
 
     static final Map<String, ?> LEARNED = Map.of("interruptible", false, "expected", 3600, "longest", 4000);

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A history as it is told, one entry every ten seconds. */
+/** Builds an audit history for tests. By default, its entries are ten seconds apart. */
 final class Story {
 
-    /** A Monday. */
+    /** The time at which every history starts. */
     static final Instant MORNING = Instant.parse("2026-03-02T08:00:00Z");
 
     private static final Digest NONE = new Digest("sha256:" + "0".repeat(64));
@@ -27,7 +27,10 @@ final class Story {
     private Duration every = Duration.ofSeconds(10);
     private long taken;
 
-    /** The program of a document, with wave {@code pilot} started and plans of these clusters approved. */
+    /**
+     * Starts a history with the given program, in which the wave {@code pilot} is started and the plans of the given
+     * clusters are approved.
+     */
     static Story of(String document, String... approved) {
         Story story = new Story().program(document).say("wave.started", "pilot", Map.of());
         for (String cluster : approved) {
@@ -36,7 +39,7 @@ final class Story {
         return story;
     }
 
-    /** As many clusters as one likes, in one wave. */
+    /** Starts a history whose program has one wave for all clusters and lets nine of them migrate at once. */
     static Story ofAny(String... approved) {
         return of("{'limits':{'clusters':9},'waves':[{'name':'pilot','select':'name=*'}]}", approved);
     }
@@ -60,7 +63,7 @@ final class Story {
         return entries.size();
     }
 
-    /** What was told since it was last taken. */
+    /** Removes and returns the entries added since the last call. */
     List<AuditEntry> taken() {
         List<AuditEntry> told = List.copyOf(entries);
         taken += told.size();
@@ -121,7 +124,7 @@ final class Story {
         return say(act, cluster, Map.of("run", run(cluster), "step", step, "notes", List.of()));
     }
 
-    /** From its start to its end. */
+    /** Adds the entries of a complete, successful run with one step. */
     Story move(String cluster) {
         return start(cluster).begin(cluster, "only").end("step.done.last", cluster, "only");
     }
