@@ -1,4 +1,7 @@
-/** What may make a migration wait: gates, webhooks, and the schema freeze with its permits. */
+/**
+ * Coordination with customers' systems that can make a migration wait: gates, webhooks, and the schema freeze with its
+ * permits.
+ */
 @NullMarked
 package io.convoy.hooks;
 

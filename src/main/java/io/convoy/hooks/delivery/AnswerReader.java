@@ -11,7 +11,7 @@ import io.convoy.hooks.delivery.WebhookAnswer.Refused;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What an HTTP answer means. Nothing that is in doubt counts as a yes. */
+/** Interprets a webhook's HTTP response. An ambiguous response never counts as approval. */
 public final class AnswerReader {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -32,7 +32,7 @@ public final class AnswerReader {
                 : new Failed(Optional.empty(), ((HookReply.NoAnswer) reply).reason());
     }
 
-    /** As {@link #read}, where nothing was asked: every 2xx says that it has arrived. */
+    /** Like {@link #parseDecision}, but for notifications, which ask nothing: any 2xx status counts as delivered. */
     public static WebhookAnswer receipt(HookReply reply, Instant now) {
         return reply instanceof Answered answered && answered.status() / 100 == 2
                 ? new Agreed(answered.status())
@@ -54,7 +54,10 @@ public final class AnswerReader {
         return status / 100 == 4 && status != 408 ? new Refused(status, said()) : failed("it answered " + status);
     }
 
-    /** A 2xx may still carry another answer than yes, and 202 without one says that it has only been heard. */
+    /**
+     * Interprets a 2xx response, whose body may still say "no" or "not-yet". Status 202 without an answer means "not
+     * yet".
+     */
     private WebhookAnswer accepted() {
         if (reply.cut()) {
             return failed("its answer is longer than " + HookClient.MOST_READ + " bytes");
@@ -70,7 +73,10 @@ public final class AnswerReader {
         };
     }
 
-    /** The {@code answer} of a JSON body; one that is no text is none that is known. */
+    /**
+     * Returns the {@code answer} field of the JSON body. A value that is not a string is returned as JSON, and so
+     * matches no known answer.
+     */
     private Optional<String> word() {
         return body.flatMap(fields -> Optional.ofNullable(fields.get("answer")))
                 .map(answer -> answer.isTextual() ? answer.textValue() : answer.toString());
@@ -84,7 +90,7 @@ public final class AnswerReader {
         return new Failed(Optional.of(reply.status()), reason);
     }
 
-    /** The {@code reason} of a JSON body, or else the body. */
+    /** Returns the sanitised {@code reason} field of the JSON body or, if there is none, the sanitised body. */
     private String said() {
         return Said.of(body.map(answer -> answer.path("reason").asText(""))
                 .filter(reason -> !reason.isBlank())

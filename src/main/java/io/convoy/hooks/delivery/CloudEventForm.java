@@ -8,8 +8,8 @@ import java.net.URI;
 import java.time.ZoneOffset;
 
 /**
- * Writes events as CloudEvents 1.0 in structured mode: there the signature, which is over the body, covers the type and the
- * subject too, which in binary mode are headers that anybody on the way could change.
+ * Serialises events as CloudEvents 1.0 in structured mode. In this mode the body's signature also covers the type and
+ * subject, which binary mode would send as unsigned headers.
  */
 final class CloudEventForm {
 

@@ -5,12 +5,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a reference to a secret from the configuration. */
+/** Reads the secret references in the webhook configuration. */
 public final class ConfiguredReference {
 
     private ConfiguredReference() {}
 
-    /** Those that the server's configuration names, which are read whatever {@code convoy.secrets} lets others name. */
+    /**
+     * Returns all references in the server's own configuration. These may be read regardless of the restrictions in
+     * {@code convoy.secrets}.
+     */
     static Set<SecretReference> all(HooksConfig config) {
         Stream<String> ofSubscribers = config.subscribers().stream()
                 .flatMap(subscriber -> Stream.concat(Stream.of(subscriber.url()), subscriber.secret().stream()));
@@ -20,7 +23,10 @@ public final class ConfiguredReference {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Where it is none, the message names its place and does not repeat it. */
+    /**
+     * Parses a reference. The error for an invalid one names the property but not its value, which might be the secret
+     * itself.
+     */
     public static SecretReference read(String place, String text) {
         if (!SecretReference.isValid(text)) {
             throw new IllegalStateException(

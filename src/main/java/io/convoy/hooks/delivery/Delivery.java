@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One message that was sent to a customer's automation, or was about to be.
+ * The record of one attempt to send a message to a webhook.
  *
- * @param number counts deliveries of all receivers, in the order in which they were begun
- * @param message the id that the receiver knows it by, the same in every attempt
- * @param subject the cluster or wave that it is about
- * @param receiver the reference to its URL
- * @param attempt one-based; counts how often this message has been sent to this receiver
- * @param end empty while no answer is there, and for good where Convoy's process died before it was written down: the
- *     message may or may not have arrived, and is sent again
+ * @param number a sequence number across all receivers, in the order in which deliveries started
+ * @param messageId the id that the receiver sees, which is the same in every attempt
+ * @param subject the cluster or wave that the message is about
+ * @param receiver the secret reference to the receiver's URL
+ * @param attempt the one-based count of how often this message has been sent to this receiver
+ * @param result empty until the response is stored, and permanently if Convoy crashed before that; the message may or
+ *     may not have arrived then, and is sent again
  */
 public record Delivery(
         long number,
@@ -29,7 +29,7 @@ public record Delivery(
         Instant sentAt,
         Optional<End> end) {
 
-    /** What was made of the answer. */
+    /** How Convoy interpreted the response. */
     public enum Verdict {
         AGREED,
         NOT_YET,
@@ -38,10 +38,10 @@ public record Delivery(
     }
 
     /**
-     * What came back.
+     * The result of a delivery.
      *
-     * @param status of HTTP; empty where there was no answer
-     * @param said in the receiver's words, shortened, or why there was no answer that could be understood
+     * @param status the HTTP status; empty if there was no response
+     * @param responseText the receiver's text, truncated, or the reason why there was no usable response
      */
     public record End(Duration took, Optional<Integer> status, Verdict verdict, String said) {
 

@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** The record of deliveries in PostgreSQL: an intent before each one, its outcome after it. */
+/** The delivery log in PostgreSQL. Each delivery is recorded before it is sent, and its result afterwards. */
 @ApplicationScoped
 public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
 
-    /** On record when this returns, whatever happens to this process then. */
+    /** Records a delivery in its own transaction, so that the record survives a crash during sending. */
     @Transactional(TxType.REQUIRES_NEW)
     public Delivery begin(HookReceiver receiver, HookEvent event, Instant now) {
         long before = count(
@@ -29,9 +29,9 @@ public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
     }
 
     /**
-     * What was sent about a run, the newest first.
+     * Returns a run's deliveries, newest first.
      *
-     * @param before only deliveries of lower numbers than this
+     * @param beforeNumber only deliveries with a lower number are returned
      */
     @Transactional
     public List<Delivery> ofRun(RunId run, long before, int limit) {

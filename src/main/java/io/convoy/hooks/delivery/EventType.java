@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** What subscribers can be told of, and the acts of the audit log that bring it about. */
+/** The event types to which a webhook can subscribe, each with the audit actions that produce it. */
 public enum EventType {
     RUN_STARTED("run.started"),
     RUN_PAUSED("run.paused"),
@@ -23,14 +23,17 @@ public enum EventType {
     WAVE_ABORTED("wave.aborted"),
     AUDIT_CHECKPOINT("audit.checkpoint");
 
-    /** With a space between. */
+    /** The audit actions, separated by spaces. */
     private final String acts;
 
     EventType(String acts) {
         this.acts = acts;
     }
 
-    /** A step's own event comes before that of the run which it ends. */
+    /**
+     * Returns the event types that an audit action produces. A step's event comes before the event of the run that the
+     * step ends.
+     */
     public static List<EventType> of(String act) {
         return Arrays.stream(values())
                 .filter(type -> List.of(type.acts.split(" ")).contains(act))
@@ -43,12 +46,15 @@ public enum EventType {
         return Arrays.stream(values()).map(EventType::word).toList();
     }
 
-    /** For example {@code run.needs-attention}. */
+    /** Returns the name used in subscriptions and events, for example {@code run.needs-attention}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replaceFirst("_", ".").replace('_', '-');
     }
 
-    /** Whether {@code wish} is its word, {@code *}, or the beginning of its word and {@code .*}. */
+    /**
+     * Returns whether the pattern matches this type. A pattern is an exact name, {@code *}, or a prefix followed by
+     * {@code .*}.
+     */
     public boolean matches(String wish) {
         boolean family = wish.endsWith(".*") && word().startsWith(wish.substring(0, wish.length() - 1));
         return family || wish.equals("*") || wish.equals(word());

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Tells one receiver of one event, with the intent on record before and the outcome after. A process that dies between leaves a
- * delivery without an end, and whoever goes on sends the event again under the same id.
+ * Delivers one event to one receiver, recording the delivery before and its result after sending. A crash in between
+ * leaves a delivery without a result, and the event is later sent again with the same id.
  */
 @ApplicationScoped
 public class HookCaller {
@@ -22,7 +22,7 @@ public class HookCaller {
         this.clock = clock;
     }
 
-    /** How a reply at a time is understood. */
+    /** Interprets a reply that was received at the given time. */
     public interface Reader {
         WebhookAnswer read(HookReply reply, Instant now);
     }

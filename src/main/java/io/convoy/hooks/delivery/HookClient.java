@@ -23,7 +23,10 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.util.TimeValue;
 
-/** HTTP towards receivers that are not trusted: no redirect, no cookie, no second try, and an answer of limited size and time. */
+/**
+ * An HTTP client for untrusted receivers. It disables redirects, cookies and retries, and limits the size and duration
+ * of a response.
+ */
 final class HookClient {
 
     static final int MOST_READ = 64 * 1024;
@@ -64,7 +67,7 @@ final class HookClient {
                 new CompletableFuture<Boolean>().completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS);
         var unused = late.thenAccept(isLate -> hangUpIf(isLate, request));
         try {
-            // Through a proxy the client asks for the proxy's addresses only.
+            // Check the host explicitly, because with a proxy the client resolves only the proxy's name.
             route.resolve(request.getAuthority().getHostName());
             return answer(request);
         } catch (IOException e) {
@@ -72,7 +75,7 @@ final class HookClient {
                     ? tooLate()
                     : new NoAnswer("no answer: " + e.getClass().getSimpleName());
         } catch (IllegalStateException e) {
-            // The route's objection, or a connection that was taken away while it was being made.
+            // The resolver rejected the address, or the connection was cancelled while it was being opened.
             return late.isDone() ? tooLate() : new NoAnswer(String.valueOf(e.getMessage()));
         } finally {
             late.complete(false);
@@ -83,7 +86,10 @@ final class HookClient {
         return new NoAnswer("no answer within " + DurationWords.of(patience));
     }
 
-    /** The connection is free again at the end of the body; closing the answer before would read all the rest. */
+    /**
+     * Sends the request and reads the body up to the size limit. The response is not closed, because that would read
+     * the rest of the body; the connection is released at the end of the body or by cancelling.
+     */
     private Answered answer(HttpPost request) throws IOException {
         ClassicHttpResponse answer = client.executeOpen(null, request, null);
         byte[] body = answer.getEntity() == null

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What is told to a receiver. Telling it again sends the same bytes.
+ * An event for a webhook receiver. Sending it again produces the same bytes.
  *
- * @param id the same each time that it is told, so that the receiver can tell a repetition
- * @param type {@code io.convoy.} and what it is about: {@code io.convoy.run.succeeded}
- * @param subject the cluster or wave that it is about
- * @param time when it happened; empty for a question
+ * @param id the same in every attempt, so that the receiver can detect duplicates
+ * @param type the CloudEvents type, for example {@code io.convoy.run.succeeded}
+ * @param subject the cluster or wave that the event is about
+ * @param time when the event happened; empty for a request to approve a step
  */
 public record HookEvent(
         String id,

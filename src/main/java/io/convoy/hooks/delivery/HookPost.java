@@ -19,8 +19,9 @@ import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
 /**
- * Sends one event with one POST, signed. It follows no redirect, waits for {@code convoy.hooks.webhook-timeout} at the longest,
- * and reads no more than {@link HookClient#MOST_READ} bytes; nothing that it says holds the URL, which may contain a token.
+ * Sends one event as a signed POST request. It follows no redirects, waits at most {@code convoy.hooks.webhook-timeout}
+ * and reads at most {@link HookClient#MAX_BODY_BYTES} bytes. Its error messages never include the URL, which may
+ * contain a token.
  */
 @Startup
 @ApplicationScoped
@@ -82,7 +83,7 @@ public class HookPost {
             return Optional.of(new URI(text))
                     .filter(url -> url.getHost() != null && url.getPort() <= 0xffff && text.matches("(?i)https?:.*"));
         } catch (URISyntaxException e) {
-            // Its message would show the URL.
+            // The exception is dropped because its message would reveal the URL.
             return Optional.empty();
         }
     }

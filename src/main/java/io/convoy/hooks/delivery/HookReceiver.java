@@ -4,10 +4,11 @@ import io.convoy.base.SecretReference;
 import java.util.Optional;
 
 /**
- * Where a customer's automation listens.
+ * A customer's webhook endpoint.
  *
- * @param url its URL may hold a token: it is shown by this reference only
- * @param secret of the keys that sign, as {@link SigningKeys} reads them; empty where messages are not signed
+ * @param url a reference to the URL; only the reference is ever displayed, because the URL may contain a token
+ * @param secret a reference to the signing keys, in the format of {@link SigningKeys}; if empty, {@code
+ *     convoy.hooks.secret} is used
  */
 public record HookReceiver(SecretReference url, Optional<SecretReference> secret) {
 

@@ -2,18 +2,18 @@ package io.convoy.hooks.delivery;
 
 import java.util.Optional;
 
-/** What came back over HTTP, before anybody asks what it means. */
+/** The raw result of an HTTP request to a webhook, before it is interpreted. */
 public sealed interface HookReply {
 
     /**
-     * An HTTP answer.
+     * An HTTP response.
      *
-     * @param retryAfter the header, as it was sent
-     * @param body at most the first {@link HookClient.MOST_READ} bytes
-     * @param cut whether there was more of it
+     * @param retryAfter the unparsed {@code Retry-After} header
+     * @param body at most the first {@link HookClient#MAX_BODY_BYTES} bytes of the body
+     * @param truncated whether the body was longer
      */
     record Answered(int status, Optional<String> retryAfter, String body, boolean cut) implements HookReply {}
 
-    /** No answer; the reason names neither the URL nor what stands in it. */
+    /** No response was received. The reason contains no part of the URL. */
     record NoAnswer(String reason) implements HookReply {}
 }

@@ -8,16 +8,16 @@ import java.util.List;
 import org.apache.hc.client5.http.DnsResolver;
 
 /**
- * Where messages may go. A URL comes from a secret of the server's, yet its host's name is whatever its owner makes of it today: so
- * none reaches the addresses at which clouds tell a machine's own credentials, nor this machine itself unless that is allowed. With {@code convoy.hooks.addresses} only the ranges
- * that it names are reached.
+ * A DNS resolver that restricts the addresses to which webhooks are sent. A URL comes from one of the server's secrets,
+ * but the owner of its host name can point that name anywhere. Cloud metadata addresses are therefore rejected, and so
+ * is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, exactly the listed ranges are allowed.
  */
 record HookRoute(List<AddressRange> ranges, boolean loopback) implements DnsResolver {
 
     /**
-     * The addresses of a host, to which the connection is then made without asking for its name again.
+     * Resolves a host. The connection uses the returned addresses without resolving the name again.
      *
-     * @throws IllegalStateException if one of them is not allowed; the host is not in its message
+     * @throws IllegalStateException if any address is not allowed; the message does not contain the host
      */
     @Override
     public InetAddress[] resolve(String host) {

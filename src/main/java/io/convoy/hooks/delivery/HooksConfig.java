@@ -8,38 +8,48 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of freezes, permits and webhooks. References to secrets are texts here, because the library would repeat in its message
- * what it cannot convert, which may be the secret: {@link ConfiguredReference} reads them.
+ * The configuration of schema freezes, permits and webhooks. Secret references are declared as strings and parsed by
+ * {@link ConfiguredSecretReferences}, because the configuration library's error message would repeat an invalid value,
+ * which might be the secret itself.
  */
 @ConfigMapping(prefix = "convoy.hooks")
 public interface HooksConfig {
 
-    /** What is told to those who ask for a schema change during a freeze: ask again after this. */
+    /** The retry delay that is suggested to clients that request a schema change during a freeze. */
     @WithDefault("30s")
     Duration retryAfter();
 
-    /** How long a webhook may take to answer, from the connection to the last byte. */
+    /** The timeout of a webhook call, from connecting to the last byte of the response. */
     @WithDefault("10s")
     Duration webhookTimeout();
 
-    /** What CloudEvents name as their source; another one for each Convoy where a receiver hears several. */
+    /**
+     * The {@code source} attribute of CloudEvents. Give each Convoy installation its own if several send to the same
+     * receiver.
+     */
     @WithDefault("urn:convoy")
     URI source();
 
-    /** The keys that sign to a receiver for which no secret of its own is named. */
+    /** A reference to the signing keys for receivers that have no secret of their own. */
     Optional<String> secret();
 
-    /** Ranges ({@code 10.2.0.0/16}) outside which no message is sent; without them all but this machine and clouds' metadata addresses. */
+    /**
+     * The address ranges, such as {@code 10.2.0.0/16}, to which webhooks may be sent. By default all addresses are
+     * allowed except loopback and cloud metadata addresses.
+     */
     Optional<List<String>> addresses();
 
-    /** Whether receivers may be on this very machine, where others listen who trust whoever is there; also if a range names it. */
+    /**
+     * Whether receivers may be on loopback, where other services may trust any local caller. A range in {@link
+     * #addresses} that includes loopback also allows it.
+     */
     @WithDefault("false")
     boolean loopback();
 
-    /** Who is told of events, besides those whom the program names. */
+    /** The subscribers to events, in addition to those in the program. */
     List<Subscriber> subscribers();
 
-    /** One of them, as {@link io.convoy.hooks.subscriptions.HookSubscription} has it. */
+    /** One subscriber. See {@link io.convoy.hooks.subscriptions.HookSubscription} for the meaning of its properties. */
     interface Subscriber {
 
         String url();

@@ -10,7 +10,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** When a receiver wants to be asked again: {@code retryAfter} of its body, or else the header of RFC 9110. */
+/**
+ * Parses the retry delay that a receiver requests: the {@code retryAfter} field of the body or, failing that, the
+ * {@code Retry-After} header (RFC 9110).
+ */
 final class RetryAfter {
 
     static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -18,7 +21,10 @@ final class RetryAfter {
 
     private RetryAfter() {}
 
-    /** Within {@link #SHORTEST} and {@link #LONGEST}; empty where it says nothing that can be understood. */
+    /**
+     * Returns the requested delay, clamped between {@link #MIN_DELAY} and {@link #MAX_DELAY}, or empty if the response
+     * has no valid delay.
+     */
     static Optional<Duration> of(Answered reply, Optional<JsonNode> body, Instant now) {
         return body.map(answer -> answer.path("retryAfter").asText(""))
                 .flatMap(text -> wait(text, now))

@@ -1,6 +1,6 @@
 package io.convoy.hooks.delivery;
 
-/** A stranger's words, made fit to be shown: one line, printable, not too long. */
+/** Makes text from an external system safe to display: a single line of printable characters with a limited length. */
 final class Said {
 
     static final int LONGEST = 300;

@@ -11,8 +11,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The keys with which messages to one receiver are signed, by the Standard Webhooks convention: {@code HMAC-SHA256(key,
- * id.timestamp.body)}. Every key signs, so that a receiver may change from one to the next while both are there.
+ * The keys that sign the messages to one receiver, following the Standard Webhooks convention: {@code HMAC-SHA256(key,
+ * id.timestamp.body)}. A message is signed with every key, so that a receiver can rotate keys.
  */
 final class SigningKeys {
 
@@ -30,9 +30,10 @@ final class SigningKeys {
     }
 
     /**
-     * Reads {@code whsec_} and the Base64 of 24 to 64 bytes, once or several times with white space between.
+     * Parses one or more keys separated by white space. A key is {@code whsec_} followed by the Base64 encoding of 24
+     * to 64 bytes.
      *
-     * @throws IllegalArgumentException where it is anything else; the message does not repeat it
+     * @throws IllegalArgumentException if the format is invalid; the message does not repeat the input
      */
     static SigningKeys parse(String secret) {
         return new SigningKeys(Arrays.stream(secret.strip().split("\\s+"))
@@ -53,7 +54,7 @@ final class SigningKeys {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            // Its message would show a character of the key.
+            // The exception is dropped because its message would reveal a character of the key.
             return new byte[0];
         }
     }
@@ -62,7 +63,10 @@ final class SigningKeys {
         return keys.isEmpty();
     }
 
-    /** The value of {@code webhook-signature}: {@code v1,} and the Base64 of the signature for each key. */
+    /**
+     * Returns the value of the {@code webhook-signature} header: for each key, {@code v1,} followed by the signature in
+     * Base64.
+     */
     String sign(String id, Instant at, byte[] body) {
         byte[] prefix = (id + "." + at.getEpochSecond() + ".").getBytes(StandardCharsets.UTF_8);
         return keys.stream().map(key -> "v1," + signature(key, prefix, body)).collect(Collectors.joining(" "));
@@ -75,7 +79,7 @@ final class SigningKeys {
             mac.update(prefix);
             return Base64.getEncoder().encodeToString(mac.doFinal(body));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java knows " + ALGORITHM, e);
+            throw new IllegalStateException("This JVM does not support " + ALGORITHM, e);
         }
     }
 }

@@ -3,32 +3,32 @@ package io.convoy.hooks.delivery;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a customer's automation answered. */
+/** The interpreted answer of a customer's webhook. */
 public sealed interface WebhookAnswer {
 
-    /** Go on. */
+    /** The receiver approved the step or acknowledged the event. */
     record Agreed(int status) implements WebhookAnswer {}
 
     /**
-     * It has heard, and wants to be asked again.
+     * The receiver has not decided yet and wants to be called again.
      *
-     * @param reason in its own words, shortened; may be empty
-     * @param retryAfter when, as far as it said
+     * @param reason the receiver's text, truncated; may be empty
+     * @param retryAfter the delay that the receiver requested, if any
      */
     record NotYet(int status, String reason, Optional<Duration> retryAfter) implements WebhookAnswer {}
 
     /**
-     * Asking again would not help: a person must look.
+     * The receiver refused. A retry would not help, so an operator has to investigate.
      *
-     * @param said in its own words, shortened; may be empty
+     * @param responseText the receiver's text, truncated; may be empty
      */
     record Refused(int status, String said) implements WebhookAnswer {}
 
     /**
-     * No answer that can be understood, this time.
+     * This attempt produced no usable answer.
      *
-     * @param status empty where there was no answer at all
-     * @param reason in Convoy's words
+     * @param status the HTTP status; empty if there was no response
+     * @param reason Convoy's description of the failure
      */
     record Failed(Optional<Integer> status, String reason) implements WebhookAnswer {}
 }

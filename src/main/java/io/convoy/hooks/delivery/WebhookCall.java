@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The question whether a step of a run may be taken, or taken back.
+ * A request to a webhook to approve a step of a run, or its undo.
  *
  * @param direction {@code forward}, or {@code back} for the undo of a step
  * @param purpose what the receiver is asked to do or to allow
@@ -16,7 +16,7 @@ public record WebhookCall(ClusterName cluster, RunId run, StepId step, String di
 
     static final String TYPE = "io.convoy.step.asked";
 
-    /** The same each time that the same question is asked, also by another attempt and after a restart. */
+    /** Returns the message id, which stays the same across attempts and restarts. */
     String id() {
         return run + "/" + step + "/" + direction;
     }

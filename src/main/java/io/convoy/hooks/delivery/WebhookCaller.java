@@ -2,7 +2,7 @@ package io.convoy.hooks.delivery;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Asks a customer's automation whether a step may be taken. */
+/** Asks a customer's webhook whether a step may proceed. */
 @ApplicationScoped
 public class WebhookCaller {
 
@@ -12,7 +12,7 @@ public class WebhookCaller {
         this.caller = caller;
     }
 
-    /** Asks once; returns after {@code convoy.hooks.webhook-timeout} at the latest. */
+    /** Calls the webhook once. Returns within {@code convoy.hooks.webhook-timeout}. */
     public WebhookAnswer call(HookReceiver receiver, WebhookCall call) {
         return caller.tell(receiver, call.event(), AnswerReader::read);
     }

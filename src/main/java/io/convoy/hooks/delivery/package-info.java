@@ -1,6 +1,6 @@
 /**
- * Sends signed messages to customers' automation, and keeps what came back. Its doors are {@link WebhookCaller} and
- * {@link HookCaller}.
+ * Sends signed messages to customers' webhooks and records the responses. Start with {@link WebhookCaller} and {@link
+ * HookDeliverer}.
  */
 @NullMarked
 package io.convoy.hooks.delivery;

@@ -53,9 +53,9 @@ public class FreezeKeeper {
         return originals.clustersLeftOver();
     }
 
-    /** Binds nodes that are not bound; answers which. */
+    /** Enforces the freeze on the nodes that allow drops, and returns those nodes. */
     private List<String> keep(Cluster cluster) {
-        // Read again under the lock: the freeze may be on its way out by now.
+        // Read the freeze again under the lock, because its release may have started meanwhile.
         List<SchemaFreeze> enforced = book.of(cluster.name()).stream()
                 .filter(freeze -> freeze.state() == FreezeState.ENFORCED)
                 .toList();
@@ -84,7 +84,7 @@ public class FreezeKeeper {
         }
     }
 
-    /** Sees to nodes that could not be reached when their freeze ended. */
+    /** Restores the settings of nodes that were unreachable when their freeze ended. */
     public void settleLeftovers(Cluster cluster) {
         lock.nodesIfFree(cluster.name(), () -> settle(cluster));
     }

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The moves of freezes in the database, each one transaction that is over when its method returns. */
+/**
+ * Stores and audits the state changes of runs' schema freezes. Each method commits its own transaction before it
+ * returns.
+ */
 @ApplicationScoped
 class FreezeLedger {
 
@@ -63,7 +66,7 @@ class FreezeLedger {
         return operatorFreezes.of(cluster).isPresent();
     }
 
-    /** From the return of this call on, no permit is granted or renewed. */
+    /** Stores the run's request for a freeze. No permit is granted or renewed after this method returns. */
     @Transactional(TxType.REQUIRES_NEW)
     void request(ClusterName cluster, RunId run, String reason) {
         lock.book(cluster);
@@ -84,7 +87,7 @@ class FreezeLedger {
         }
     }
 
-    /** Refuses where the run has no freeze, or one that is being released. */
+    /** Throws if the run has no freeze, or if its freeze is being released. */
     @Transactional(TxType.REQUIRES_NEW)
     void checkMayBind(ClusterName cluster, RunId run) {
         if (required(cluster, run).isReleasing()) {
@@ -102,7 +105,10 @@ class FreezeLedger {
         }
     }
 
-    /** Whether there is a freeze of this run to be released; from here on nobody enforces it again. */
+    /**
+     * Marks the run's freeze as being released, so that it is not enforced again. Returns false if the run has no
+     * freeze.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     boolean beginRelease(ClusterName cluster, RunId run) {
         lock.book(cluster);
@@ -111,7 +117,7 @@ class FreezeLedger {
         return own.isPresent();
     }
 
-    /** Ends the freeze and forgets the nodes' original settings, but for those nodes that could not be reached. */
+    /** Deletes the freeze and the stored original settings, except those of unreachable nodes. */
     @Transactional(TxType.REQUIRES_NEW)
     void released(ClusterName cluster, RunId run, Collection<String> unreachable, String why) {
         lock.book(cluster);
@@ -120,7 +126,9 @@ class FreezeLedger {
         record("schema-freeze.released", cluster, run, Map.of("why", why, "notReached", List.copyOf(unreachable)));
     }
 
-    /** Ends the run's freeze but keeps the nodes' original settings, which the end of the operator's freeze restores. */
+    /**
+     * Ends the run's freeze but keeps the nodes' original settings, which are restored when the operator's freeze ends.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     void handOverToOperator(ClusterName cluster, RunId run, String why) {
         lock.book(cluster);
@@ -132,7 +140,10 @@ class FreezeLedger {
                 Map.of("why", why + "; an operator's freeze remains", "notReached", List.of()));
     }
 
-    /** Forgets what nodes that no freeze binds any more were like, but for those that still cannot be reached. */
+    /**
+     * Deletes the stored original settings of a cluster that no run has frozen, except those of nodes that are still
+     * unreachable.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     void leftoversSettled(ClusterName cluster, Collection<String> unreachable) {
         lock.book(cluster);

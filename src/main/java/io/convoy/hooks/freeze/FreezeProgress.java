@@ -6,18 +6,18 @@ import io.convoy.inventory.model.Counted;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How far bringing a freeze about, or ending it, has come. */
+/** The progress of enforcing or releasing a schema freeze. */
 public sealed interface FreezeProgress {
 
-    /** Whether what was asked for is so; otherwise ask again in a while. */
+    /** Returns whether the requested state has been reached. If not, the caller should retry later. */
     default boolean isReached() {
         return false;
     }
 
-    /** One line for people. */
+    /** Returns a one-line description for the operator. */
     String describe();
 
-    /** No new permit is granted any more; these have yet to be given back or to expire. */
+    /** New permits are refused, but the listed permits must still be returned or expire. */
     record WaitingForPermits(List<Permit> permits) implements FreezeProgress {
         public WaitingForPermits {
             permits = List.copyOf(permits);
@@ -35,7 +35,7 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** These nodes do not refuse drops, or could not be asked; the others do. */
+    /** The listed nodes still allow drops or are unreachable. All other nodes refuse drops. */
     record NotEnforced(List<NodeGuard> nodes) implements FreezeProgress {
         public NotEnforced {
             nodes = List.copyOf(nodes);
@@ -64,7 +64,7 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** These nodes were reached and still have other settings than their own; the freeze stands until they have them. */
+    /** The listed nodes are reachable but do not have their original settings yet. The freeze remains until they do. */
     record NotReleased(List<NodeGuard> nodes) implements FreezeProgress {
         public NotReleased {
             nodes = List.copyOf(nodes);
@@ -77,10 +77,10 @@ public sealed interface FreezeProgress {
     }
 
     /**
-     * The freeze is over.
+     * The freeze has ended.
      *
-     * @param unreachable nodes that could not be asked; a restart takes the freeze from them, and those that come back
-     *     without one are seen to later
+     * @param unreachableNodes the nodes that could not be restored; a restart clears their freeze, and any that
+     *     reappear without a restart are restored later
      */
     record Released(List<NodeGuard> unreachable) implements FreezeProgress {
         public Released {

@@ -8,7 +8,10 @@ import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** Binds and unbinds the nodes of one cluster, and remembers what they were like before. Callers hold the nodes' lock. */
+/**
+ * Sets and restores the guardrails on a cluster's nodes, and stores their original values. Callers must hold the
+ * cluster's node lock.
+ */
 @ApplicationScoped
 class GuardedNodes {
 
@@ -32,7 +35,7 @@ class GuardedNodes {
         return guardOf(cluster).look(cluster);
     }
 
-    /** Remembers every reachable node's own settings, and only then changes them. */
+    /** Stores the original settings of every reachable node, and only then makes the nodes refuse drops. */
     List<NodeGuard> enforce(Cluster cluster, RunId run) {
         SchemaGuard guard = guardOf(cluster);
         List<Setting> own = guard.look(cluster).stream()
@@ -42,7 +45,7 @@ class GuardedNodes {
         return guard.enforce(cluster);
     }
 
-    /** Gives the nodes their own settings again; a cluster of which nothing is remembered is not even asked. */
+    /** Restores the nodes' original settings. If none are stored, the cluster is not contacted. */
     Restoration restore(Cluster cluster) {
         List<Setting> remembered = originals.of(cluster.name());
         return remembered.isEmpty() ? Restoration.NOTHING : restore(cluster, remembered);
@@ -55,8 +58,8 @@ class GuardedNodes {
     }
 
     /**
-     * Sees to nodes that could not be reached when their freeze ended. One that still refuses drops was cut off but never
-     * restarted: it is given its own settings. One that does not has been restarted, and what it has now is its own.
+     * Restores nodes that were unreachable when their freeze ended. A node that still refuses drops was never restarted
+     * and gets its original settings back. Any other node has been restarted and already has its configured settings.
      */
     Restoration settle(Cluster cluster) {
         SchemaGuard guard = guardOf(cluster);

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one node enforces.
+ * The state of the schema guardrails on one node.
  *
- * @param node its address
- * @param settings each guardrail with its present value; empty where the node could not be asked
- * @param unreachable why it could not be asked
+ * @param node the node's address
+ * @param enforced whether the node refuses drops and truncations
+ * @param settings each guardrail with its current value; empty if the node is unreachable
+ * @param unreachableReason why the node could not be read; empty if it was read
  */
 public record NodeGuard(String node, boolean enforced, List<Setting> settings, Optional<String> unreachable) {
 
@@ -16,7 +17,7 @@ public record NodeGuard(String node, boolean enforced, List<Setting> settings, O
         settings = List.copyOf(settings);
     }
 
-    /** Whether the node answered and does not refuse drops. */
+    /** Returns whether the node is reachable and does not refuse drops. */
     boolean allowsDrops() {
         return !enforced && unreachable.isEmpty();
     }

@@ -41,7 +41,7 @@ class OperatorFreezeLedger {
         return store.listClusters();
     }
 
-    /** No permit is granted or renewed once this returns. */
+    /** Stores a freeze, replacing any existing one. No permit is granted or renewed after this method returns. */
     OperatorFreeze set(ClusterName cluster, String reason, Instant until, Actor by) {
         lock.book(cluster);
         Optional<Instant> enforcedAt =
@@ -70,7 +70,7 @@ class OperatorFreezeLedger {
         });
     }
 
-    /** Keeps a freeze that was set again in the meantime. */
+    /** Removes the freeze if it has expired. A freeze that was set again in the meantime is kept. */
     void removeIfOver(ClusterName cluster) {
         lock.book(cluster);
         store.of(cluster).filter(freeze -> freeze.isOver(now())).ifPresent(freeze -> {

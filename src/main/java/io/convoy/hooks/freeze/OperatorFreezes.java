@@ -32,7 +32,7 @@ public class OperatorFreezes {
     private static final Duration LONGEST = Duration.ofDays(14);
     private static final int LONGEST_REASON = 200;
 
-    /** The stored originals name the run that changed them; this id stands for no run. */
+    /** A placeholder run id, needed because each stored original setting names the run that changed it. */
     private static final RunId NO_RUN = new RunId(new UUID(0, 0));
 
     private final OperatorFreezeLedger ledger;
@@ -104,7 +104,10 @@ public class OperatorFreezes {
         }
     }
 
-    /** The operator's decision is stored already, so a cluster that does not answer must not fail the request. */
+    /**
+     * Reconciles the freeze and only logs a failure. The operator's decision is already stored, so an unreachable
+     * cluster must not fail the request.
+     */
     private void tryToReconcile(Cluster cluster) {
         try {
             lock.nodes(cluster.name(), () -> reconcile(cluster));
@@ -120,7 +123,10 @@ public class OperatorFreezes {
         lock.nodesIfFree(cluster.name(), () -> reconcile(cluster));
     }
 
-    /** Returns whether the nodes are as they should be. The caller holds the lock on the nodes. */
+    /**
+     * Enforces or ends the freeze, and returns whether the nodes have reached the desired state. The caller must hold
+     * the node lock.
+     */
     private boolean reconcile(Cluster cluster) {
         return find(cluster.name())
                 .map(freeze -> freeze.isOver(clock.instant()) ? end(cluster) : enforce(cluster))

@@ -9,13 +9,13 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.util.UUID;
 
-/** A row of {@code guard_original}. */
+/** A row of {@code guard_original}: the value that one guardrail of one node had before a schema freeze. */
 @Entity
 @Table(name = "guard_original")
 @IdClass(OriginalRow.Key.class)
 class OriginalRow {
 
-    /** Which setting of which node it is. */
+    /** The primary key: one setting of one node of a cluster. */
     record Key(String cluster, String node, String setting) implements Serializable {}
 
     @Id

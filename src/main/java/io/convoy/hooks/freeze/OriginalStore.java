@@ -10,7 +10,7 @@ import jakarta.transaction.Transactional.TxType;
 import java.util.Collection;
 import java.util.List;
 
-/** What each node's guardrails were before Convoy changed them. */
+/** Stores the values that each node's guardrails had before Convoy changed them. */
 @ApplicationScoped
 class OriginalStore implements PanacheRepositoryBase<OriginalRow, OriginalRow.Key> {
 
@@ -21,8 +21,9 @@ class OriginalStore implements PanacheRepositoryBase<OriginalRow, OriginalRow.Ke
             """;
 
     /**
-     * Keeps the settings, in a transaction of its own so that they are safe before anything is changed. A setting that is
-     * already known stays as it is: after a crash in mid-change, what is seen now may be Convoy's own doing.
+     * Stores the settings in a separate transaction, so that they are durable before any node is changed. A setting
+     * that is already stored is not overwritten, because after a crash the node's current value may be the one that
+     * Convoy set.
      */
     @Transactional(TxType.REQUIRES_NEW)
     void keep(ClusterName cluster, RunId run, Collection<Setting> settings) {
@@ -45,7 +46,7 @@ class OriginalStore implements PanacheRepositoryBase<OriginalRow, OriginalRow.Ke
                 .toList();
     }
 
-    /** Clusters that are under no freeze but have nodes that could not be reached when theirs ended. */
+    /** Returns the clusters that are not frozen but have nodes that were unreachable when the freeze ended. */
     @Transactional(TxType.REQUIRES_NEW)
     public List<ClusterName> clustersLeftOver() {
         return getEntityManager().createQuery("""
@@ -58,7 +59,7 @@ class OriginalStore implements PanacheRepositoryBase<OriginalRow, OriginalRow.Ke
                 .toList();
     }
 
-    /** Forgets all but these nodes' settings, in the caller's transaction. */
+    /** Deletes the cluster's stored settings except those of the given nodes, in the caller's transaction. */
     void forgetAllBut(ClusterName cluster, Collection<String> nodes) {
         if (nodes.isEmpty()) {
             delete("cluster", cluster.value());

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What each node's settings are to be after a freeze. */
+/** Determines the settings that each node gets back after a schema freeze. */
 final class OwnSettings {
 
     private OwnSettings() {}
 
     /**
-     * The remembered settings, and for every node that is bound without anything being remembered of it, those of its
-     * neighbours: it joined or came back in the instant between looking and binding.
+     * Returns the stored original settings. A frozen node without any gets those of the other nodes; it joined or came
+     * back between reading the originals and enforcing the freeze.
      */
     static List<Setting> forNodes(List<Setting> remembered, List<NodeGuard> present) {
         Set<String> known = remembered.stream().map(Setting::node).collect(Collectors.toSet());

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What came of giving nodes their own settings again.
+ * The result of restoring the nodes' original settings.
  *
- * @param unrestored nodes that answered and still have other settings
- * @param unreachable nodes that did not answer
+ * @param unrestored the nodes that responded but still have other settings
+ * @param unreachable the nodes that did not respond
  */
 record Restoration(List<NodeGuard> unrestored, List<NodeGuard> unreachable) {
 

@@ -17,18 +17,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings about, and ends, the time in which no table of a cluster is dropped or truncated.
+ * Starts and ends schema freezes, during which no table of a cluster can be dropped or truncated.
  *
  * <ol>
- *   <li>The freeze is requested: no permit is granted or renewed from then on.
- *   <li>The open permits are given back or expire.
- *   <li>Each node's own guardrails are remembered, then every node is made to refuse drops, and asked whether it does.
- *   <li>While the freeze stands, {@link FreezeKeeper} does the same to nodes that restart or join.
- *   <li>On release each node gets its own guardrails back and is asked for them; then the freeze is gone.
+ * <li>The freeze is requested. From then on no permit is granted or renewed.
+ * <li>The open permits are returned or expire.
+ * <li>Each node's original guardrails are stored. Then every node is set to refuse drops, and the setting is verified.
+ * <li>While the freeze is active, {@link FreezeReconciler} does the same for nodes that restart or join.
+ * <li>On release, each node's original guardrails are restored and verified, and the freeze is deleted.
  * </ol>
  *
- * <p>Every call may be repeated, also after a crash in the middle of it, by any Convoy instance. The calls use transactions of
- * their own and talk to the cluster: never call them inside a transaction.
+ * <p>Every call can be repeated by any instance, even after a crash in the middle of it. The methods use their own
+ * transactions and contact the cluster, so never call them inside a transaction.
  */
 @ApplicationScoped
 public class SchemaFreezes {
@@ -45,27 +45,30 @@ public class SchemaFreezes {
         this.lock = lock;
     }
 
-    /** Takes the freeze as far as it can go now: {@link WaitingForPermits}, {@link NotEnforced} or {@link Enforced}. */
+    /**
+     * Advances the freeze as far as possible now. Returns {@link WaitingForPermits}, {@link NotEnforced} or {@link
+     * Enforced}.
+     */
     public FreezeProgress advance(Cluster cluster, RunId run, String reason) {
         request(cluster.name(), run, reason);
         return enforce(cluster, run);
     }
 
     /**
-     * Stops new permits; when this returns, none will be granted.
+     * Requests a freeze. No permit is granted after this method returns.
      *
-     * @throws io.convoy.base.Refusal a conflict, when another run has frozen the cluster
+     * @throws io.convoy.base.Refusal a conflict, if another run has frozen the cluster
      */
     public void request(ClusterName cluster, RunId run, String reason) {
         book.request(cluster, run, reason);
     }
 
-    /** Permits that are neither given back nor expired, the oldest first. */
+    /** Returns the permits that have neither been returned nor expired, oldest first. */
     public List<Permit> openPermits(ClusterName cluster) {
         return permits.open(cluster);
     }
 
-    /** The freeze that the cluster is under. */
+    /** Returns the freeze that a run holds on the cluster, if any. */
     public Optional<SchemaFreeze> find(ClusterName cluster) {
         return book.of(cluster);
     }
@@ -75,12 +78,12 @@ public class SchemaFreezes {
         return nodes.listOriginals(cluster);
     }
 
-    /** All freezes that stand, by cluster. */
+    /** Returns the freezes of all runs, ordered by cluster. */
     public List<SchemaFreeze> standing() {
         return book.all();
     }
 
-    /** Binds every node, once no permit is open; the freeze must have been requested. */
+    /** Makes every node refuse drops, provided that no permit is open. The freeze must have been requested. */
     public FreezeProgress enforce(Cluster cluster, RunId run) {
         return lock.nodes(cluster.name(), () -> enforceAlone(cluster, run));
     }
@@ -101,13 +104,16 @@ public class SchemaFreezes {
         return new Enforced(bound);
     }
 
-    /** Ends the run's freeze: {@link Released}, also where there was none, {@link FreezeProgress.HandedOver} or {@link NotReleased}. */
+    /**
+     * Ends the run's freeze. Returns {@link Released} (also if there was no freeze), {@link FreezeProgress.HandedOver}
+     * or {@link NotReleased}.
+     */
     public FreezeProgress release(Cluster cluster, RunId run) {
         return release(cluster, run, "released by its run");
     }
 
     FreezeProgress release(Cluster cluster, RunId run, String why) {
-        // Written before the lock is waited for, so that whoever keeps the freeze up sees it and lets go.
+        // Mark the release before waiting for the lock, so that the reconciler stops reapplying the freeze.
         return book.beginRelease(cluster.name(), run)
                 ? lock.nodes(cluster.name(), () -> releaseAlone(cluster, run, why))
                 : new Released(List.of());

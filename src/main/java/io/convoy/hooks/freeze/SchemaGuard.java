@@ -4,20 +4,20 @@ import io.convoy.inventory.model.Cluster;
 import java.util.List;
 
 /**
- * Keeps table drops and truncations away on the cluster itself. Both calls look first and are safe to repeat; both answer what
- * every node enforces now.
+ * Makes a cluster's nodes refuse table drops and truncations. {@link #enforce} and {@link #restore} read before they
+ * write, are idempotent, and return the resulting state of every node.
  */
 public interface SchemaGuard {
 
-    /** Whether this guard knows how to bind clusters of this kind. */
+    /** Returns whether this guard can freeze clusters of this kind. */
     boolean guards(Cluster cluster);
 
-    /** Refuses drops on every node that can be reached, of every datacenter. */
+    /** Makes every reachable node in every datacenter refuse drops. */
     List<NodeGuard> enforce(Cluster cluster);
 
-    /** Gives every node that can be reached the settings that {@code originals} names. */
+    /** Applies the settings in {@code originals} to every reachable node. */
     List<NodeGuard> restore(Cluster cluster, List<NodeGuard.Setting> originals);
 
-    /** What every node enforces now, changing nothing. */
+    /** Returns the current guardrails of every node, without changing them. */
     List<NodeGuard> look(Cluster cluster);
 }

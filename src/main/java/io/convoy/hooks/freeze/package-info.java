@@ -1,4 +1,4 @@
-/** Keeps schemas as they are while clusters move, on the nodes themselves. Its door is {@link SchemaFreezes}. */
+/** Enforces schema freezes on a cluster's nodes during its migration. Start with {@link SchemaFreezes}. */
 @NullMarked
 package io.convoy.hooks.freeze;
 

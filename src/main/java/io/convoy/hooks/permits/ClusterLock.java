@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Keeps two hands off one cluster's freeze, whichever Convoy instances they belong to, with advisory locks of PostgreSQL that
- * end with their transaction, also when its process dies.
+ * Serialises changes to one cluster's schema freeze across all instances. It uses PostgreSQL advisory locks, which are
+ * released when their transaction ends or their process dies.
  *
- * <p>Two locks, always taken in this order: <em>nodes</em>, held for as long as guardrails are being set or restored, and
- * <em>book</em>, held for the instant in which a permit is granted or a freeze changes its state.
+ * <p>There are two locks, always taken in this order: the <em>node lock</em>, held while guardrails are set or
+ * restored, and the <em>permit lock</em>, held briefly while a permit is granted or a freeze changes its state.
  */
 @ApplicationScoped
 public class ClusterLock {
 
-    /** Setting the guardrails of a thousand nodes, some of which do not answer. */
+    /** The timeout allows for setting the guardrails of a thousand nodes, some of which do not respond. */
     private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
@@ -30,14 +30,17 @@ public class ClusterLock {
         this.entities = entities;
     }
 
-    /** Keeps everybody else from this cluster's permits and freeze until the caller's transaction ends. */
+    /** Locks the cluster's permits and freeze until the caller's transaction ends. */
     public void book(ClusterName cluster) {
         entities.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
                 .setParameter("key", "convoy/freeze-book/" + cluster)
                 .getSingleResult();
     }
 
-    /** Does the work alone on the cluster's nodes; waits for others to finish. The work writes in transactions of its own. */
+    /**
+     * Waits for the cluster's node lock and runs the action while holding it. The action must write in its own
+     * transactions.
+     */
     public <T> T nodes(ClusterName cluster, Callable<T> work) {
         return inTransaction(() -> {
             entities.createNativeQuery("set local lock_timeout = " + LONGEST_WAIT.toMillis())
@@ -49,7 +52,7 @@ public class ClusterLock {
         });
     }
 
-    /** The same, but empty at once when somebody else is at it. */
+    /** Like {@link #withNodeLock}, but returns empty immediately if the lock is already held. */
     public <T> Optional<T> nodesIfFree(ClusterName cluster, Callable<T> work) {
         return AdvisoryLocks.tryWithLock(entities, nodesKey(cluster), LONGEST_WORK, work);
     }

@@ -60,7 +60,10 @@ class FreezeRow {
         return in(FreezeState.valueOf(state));
     }
 
-    /** Stands in for one whose state cannot be read: nothing is permitted that might not be. */
+    /**
+     * Returns a substitute for a freeze whose stored state is unknown. It counts as requested, so that permits are
+     * still refused.
+     */
     SchemaFreeze strictest() {
         return in(FreezeState.REQUESTED);
     }

@@ -1,11 +1,11 @@
 package io.convoy.hooks.permits;
 
-/** How far a schema freeze is. */
+/** The phase of a schema freeze. */
 public enum FreezeState {
     /** No new permit is granted; open ones may still be in use. */
     REQUESTED,
-    /** Every node refused drops when it was last asked. */
+    /** Every node refused drops when it was last checked. */
     ENFORCED,
-    /** The nodes are being given their own settings again. */
+    /** The nodes' original settings are being restored. */
     RELEASING
 }

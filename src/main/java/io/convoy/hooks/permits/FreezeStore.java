@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Freezes in PostgreSQL. Every method joins the caller's transaction. */
+/** Stores runs' schema freezes in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRows {
 
@@ -38,7 +38,7 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
         return sifted().read();
     }
 
-    /** For each frozen cluster a text that is another one whenever its freeze is. */
+    /** Returns a token for each frozen cluster that changes whenever one of its freezes changes. */
     Map<ClusterName, String> stamps() {
         List<?> rows = getEntityManager().createNativeQuery(STAMPS).getResultList();
         return rows.stream()
@@ -62,7 +62,10 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
         changes.fire(new PermissionChanged(freeze.cluster()));
     }
 
-    /** Writes a freeze that has made a move since it was read. */
+    /**
+     * Stores a freeze that has made exactly one state transition since it was read. Throws if the stored version has
+     * changed meanwhile.
+     */
     public void write(SchemaFreeze moved) {
         int written = update(
                 "state = ?1, enforcedAt = ?2, version = ?3 where cluster = ?4 and version = ?5",

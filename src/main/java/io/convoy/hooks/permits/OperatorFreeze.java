@@ -6,9 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A schema freeze that an operator has set for a limited time. It is independent of the freeze of a run.
+ * A schema freeze that an operator has set for a limited time. It is independent of a run's freeze.
  *
- * @param until its end; permits are refused a moment longer, until the nodes have their own guardrails again
+ * @param until the end of the freeze; permits are refused slightly longer, until the nodes' original guardrails are
+ *     restored
  * @param enforcedAt when no permit was open any more and every node refused drops
  */
 public record OperatorFreeze(

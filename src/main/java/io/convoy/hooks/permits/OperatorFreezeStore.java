@@ -7,7 +7,10 @@ import jakarta.enterprise.event.Event;
 import java.util.List;
 import java.util.Optional;
 
-/** Operators' freezes in PostgreSQL. Every method joins the caller's transaction; writers hold {@link ClusterLock#book}. */
+/**
+ * Stores operators' schema freezes in PostgreSQL. Every method joins the caller's transaction, and writers must first
+ * call {@link ClusterLock#lockPermits}.
+ */
 @ApplicationScoped
 public class OperatorFreezeStore implements PanacheRepositoryBase<OperatorFreezeRow, String> {
 

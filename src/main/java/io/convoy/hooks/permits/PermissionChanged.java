@@ -2,5 +2,8 @@ package io.convoy.hooks.permits;
 
 import io.convoy.base.ClusterName;
 
-/** A CDI event: {@link SchemaPermissions} may answer otherwise once the transaction in which it was fired has ended. */
+/**
+ * A CDI event that signals that the result of {@link SchemaPermissions} for a cluster may change when the current
+ * transaction commits.
+ */
 public record PermissionChanged(ClusterName cluster) {}

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A short lease that allows its holder to drop, truncate or alter tables of one cluster.
+ * A time-limited right to drop, truncate or alter tables of one cluster.
  *
- * @param purpose what for, in the holder's words
- * @param expiresAt from here on it counts as given back
+ * @param purpose the holder's description of the change
+ * @param expiresAt the time from which the permit counts as returned
  */
 public record Permit(
         UUID id, ClusterName cluster, String purpose, Actor holder, Instant grantedAt, Instant expiresAt) {}

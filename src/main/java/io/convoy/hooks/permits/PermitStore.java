@@ -16,7 +16,7 @@ class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
         persist(new PermitRow(permit));
     }
 
-    /** The oldest first. */
+    /** Returns the cluster's open permits, oldest first. */
     List<Permit> open(ClusterName cluster, Instant now) {
         return list(
                         "cluster = ?1 and returnedAt is null and expiresAt > ?2 order by grantedAt, id",
@@ -27,7 +27,7 @@ class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
                 .toList();
     }
 
-    /** The permit of this cluster, whether open or not. */
+    /** Returns the cluster's permit with this id, whether or not it is open. */
     Optional<PermitRow> of(ClusterName cluster, UUID id) {
         return find("id = ?1 and cluster = ?2", id, cluster.value()).firstResultOptional();
     }

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The one freeze that a cluster can be under.
+ * The schema freeze of a run. A cluster can be frozen by only one run at a time.
  *
- * @param run whose freeze it is
- * @param version moves with every change; a write with an old one is refused
+ * @param run the run that owns the freeze
+ * @param version increases with every change; a write with an old version is rejected
  */
 public record SchemaFreeze(
         ClusterName cluster,

@@ -3,10 +3,10 @@ package io.convoy.hooks.permits;
 import java.time.Duration;
 
 /**
- * Whether tables of a cluster may be dropped, truncated or altered.
+ * States whether the tables of a cluster may be dropped, truncated or altered.
  *
- * @param reason why not; empty where they may
- * @param retryAfter when to ask again; zero where they may
+ * @param reason why changes are refused; empty if they are allowed
+ * @param retryAfter the delay before the client should ask again; zero if changes are allowed
  */
 public record SchemaPermission(boolean allowed, String reason, Duration retryAfter) {
 

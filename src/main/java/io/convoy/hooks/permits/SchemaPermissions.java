@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says whether a freeze or a run rules out schema changes. {@code nodestatus} adds what the nodes are doing. */
+/**
+ * Determines whether a freeze or a run rules out schema changes. The {@code nodestatus} package adds restrictions that
+ * follow from the nodes' activity.
+ */
 @ApplicationScoped
 public class SchemaPermissions {
 

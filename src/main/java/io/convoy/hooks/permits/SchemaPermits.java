@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Short leases for those who drop, truncate or alter tables: what polling cannot promise, that no freeze begins between looking
- * and dropping, a permit does. A freeze waits for every permit that was granted before it.
+ * Grants short-lived permits to jobs that drop, truncate or alter tables. Unlike polling the cluster's status, a permit
+ * guarantees that no freeze takes effect between the check and the change: a freeze waits for every permit that was
+ * granted before it.
  */
 @ApplicationScoped
 public class SchemaPermits {
@@ -44,16 +45,16 @@ public class SchemaPermits {
     }
 
     /**
-     * Grants a permit until {@code timeToLive} from now.
+     * Grants a permit that expires after {@code timeToLive}.
      *
-     * @param timeToLive from {@link #SHORTEST} to {@link #LONGEST}
-     * @throws Refusal locked, while the cluster's schema is frozen or about to be
+     * @param timeToLive from {@link #MIN_TIME_TO_LIVE} to {@link #MAX_TIME_TO_LIVE}
+     * @throws Refusal of kind "locked" while the cluster's schema is frozen or about to be
      */
     public Permit grant(ClusterName cluster, Duration timeToLive, String purpose, Actor holder) {
         return grant(UUID.randomUUID(), cluster, timeToLive, purpose, holder);
     }
 
-    /** As above; who asks twice with one id gets one permit. */
+    /** Grants a permit with the given id. Repeating the request with the same id returns the same permit. */
     @Transactional(TxType.REQUIRES_NEW)
     public Permit grant(UUID id, ClusterName cluster, Duration timeToLive, String purpose, Actor holder) {
         check(timeToLive, purpose);
@@ -71,9 +72,9 @@ public class SchemaPermits {
     }
 
     /**
-     * Prolongs a permit that is still open, until {@code timeToLive} from now.
+     * Extends an open permit so that it expires {@code timeToLive} from now.
      *
-     * @throws Refusal locked, once a freeze has been requested: the permit then ends when it was to end
+     * @throws Refusal of kind "locked" once a freeze has been requested; the permit then keeps its expiry time
      */
     @Transactional(TxType.REQUIRES_NEW)
     public Permit renew(ClusterName cluster, UUID id, Duration timeToLive, Actor holder) {
@@ -89,7 +90,7 @@ public class SchemaPermits {
         return row.permit();
     }
 
-    /** Gives a permit back; one that has expired or was given back already stays so. */
+    /** Ends a permit early. Returning a permit that has expired or was already returned is harmless. */
     @Transactional(TxType.REQUIRES_NEW)
     public void giveBack(ClusterName cluster, UUID id, Actor holder) {
         lock.book(cluster);
@@ -100,20 +101,26 @@ public class SchemaPermits {
         }
     }
 
-    /** Like {@link #open}, but waits for grants in progress. A caller that has ruled out new permits therefore misses none. */
+    /**
+     * Like {@link #listOpen}, but waits for grants in progress. A caller that has ruled out new permits therefore
+     * misses none.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     public List<Permit> listOpenAfterPendingGrants(ClusterName cluster) {
         lock.book(cluster);
         return permits.open(cluster, now());
     }
 
-    /** Permits that are neither given back nor expired, the oldest first. */
+    /** Returns the permits that have neither been returned nor expired, oldest first. */
     @Transactional(TxType.REQUIRES_NEW)
     public List<Permit> open(ClusterName cluster) {
         return permits.open(cluster, now());
     }
 
-    /** The permit that this id has got already; refused once it has ended, so that nobody relies on it. */
+    /**
+     * Returns the permit that was already granted with this id, if any. Throws if that permit has ended or has another
+     * purpose, so that the caller does not rely on it.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     public Optional<Permit> granted(UUID id, ClusterName cluster, String purpose) {
         return repeated(id, cluster, purpose);
@@ -129,7 +136,7 @@ public class SchemaPermits {
         return row.map(PermitRow::permit);
     }
 
-    /** The permit of this cluster, whether open or not. */
+    /** Returns the cluster's permit with this id, whether or not it is open. */
     @Transactional(TxType.REQUIRES_NEW)
     public Optional<Permit> find(ClusterName cluster, UUID id) {
         return permits.of(cluster, id).map(PermitRow::permit);
@@ -147,7 +154,7 @@ public class SchemaPermits {
                 .orElseThrow(() -> Refusal.notFound("Cluster " + cluster + " has no schema permit " + id));
     }
 
-    /** Refuses what no permit is granted for, whatever the cluster is doing. */
+    /** Rejects an invalid duration or purpose, regardless of the cluster's state. */
     public static void check(Duration timeToLive, String purpose) {
         checkTimeToLive(timeToLive);
         checkPurpose(purpose);

@@ -1,6 +1,6 @@
 /**
- * Whether tables of a cluster may be changed now, and short leases for those who change them. Its doors are {@link SchemaPermissions}
- * and {@link SchemaPermits}.
+ * Determines whether a cluster's tables may be changed now, and grants short-lived permits to the jobs that change
+ * them. Start with {@link SchemaPermissions} and {@link SchemaPermits}.
  */
 @NullMarked
 package io.convoy.hooks.permits;

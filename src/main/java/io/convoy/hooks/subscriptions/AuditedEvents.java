@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The events that an entry of the audit log stands for: few entries stand for one, and some for two. */
+/** Maps an audit entry to webhook events. Most entries produce none, some one, and a few two. */
 final class AuditedEvents {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +42,9 @@ final class AuditedEvents {
                         "details", details));
     }
 
-    /** Part of the entry's hash keeps the events of two Convoys apart. */
+    /**
+     * Returns the event id. It includes part of the entry's hash, so that the ids of two Convoy installations differ.
+     */
     private static String id(AuditEntry entry, EventType type) {
         String hash = entry.hash().value();
         return entry.sequence() + "-" + type.word().replace('.', '-') + "-" + hash.substring(hash.length() - 12);

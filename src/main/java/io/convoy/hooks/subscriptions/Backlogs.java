@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts what a subscriber has yet to be told. */
+/** Counts the events that have not yet been delivered to a subscriber. */
 @ApplicationScoped
 class Backlogs {
 

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The subscriptions of {@code convoy.hooks.subscribers}; with a mistake in them Convoy does not start. */
+/**
+ * Provides the subscriptions in {@code convoy.hooks.subscribers}. An invalid subscription prevents Convoy from
+ * starting.
+ */
 @Startup
 @Singleton
 class ConfiguredSubscriptions implements HookSubscriptions {

@@ -9,10 +9,11 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Tells a subscriber all that is due, one event after the other.
+ * Sends all due events to a subscriber, one after the other.
  *
- * <p>Each event arrives at least once, and none before the one that came before it: an event that is not taken holds up those
- * behind it. A process that dies after an event has arrived and before that is on record has it told again, under the same id.
+ * <p>Each event arrives at least once and in order: an event that the subscriber does not accept blocks the following
+ * ones. If the process dies after an event has arrived but before the delivery is recorded, the event is sent again
+ * with the same id.
  */
 @ApplicationScoped
 class EventCourier {

@@ -7,7 +7,10 @@ import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Looks every second whether there is something to tell; no subscriber waits for another. */
+/**
+ * Checks every second whether there are events to send. Each subscriber has its own task, so that a slow one does not
+ * delay the others.
+ */
 @ApplicationScoped
 class EventMonitor {
 

@@ -22,7 +22,9 @@ public class ForbiddenSubscribers {
         this.post = post;
     }
 
-    /** Describes the problem and its remedy, by the reference to each such subscriber's URL. */
+    /**
+     * Returns a description of the problem and its remedy for each such subscriber, keyed by the reference to its URL.
+     */
     public Map<String, String> describeAll() {
         Map<String, String> problems = new TreeMap<>();
         for (HookSubscription subscription : subscribers.subscriptions()) {
@@ -36,7 +38,7 @@ public class ForbiddenSubscribers {
         return problems;
     }
 
-    /** Logs them once after the start, as soon as the database answers. */
+    /** Logs the problems once after startup, as soon as the database is reachable. */
     void logOnce() {
         if (!isLogged.get()) {
             describeAll().values().forEach(LOG::warn);

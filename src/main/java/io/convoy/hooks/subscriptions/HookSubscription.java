@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A wish to be told of events.
+ * A webhook's subscription to events.
  *
- * @param url of the receiver; the reference is also the subscription's name, which there is once
- * @param events words such as {@code run.succeeded}, {@code run.*} or {@code *}
- * @param secret of the keys that sign; the server's own where empty
+ * @param url the reference to the receiver's URL, which is also the subscription's unique name
+ * @param events event names or patterns, such as {@code run.succeeded}, {@code run.*} or {@code *}
+ * @param secret the reference to the signing keys; if empty, the server's own keys are used
  */
 public record HookSubscription(SecretReference url, List<String> events, Optional<SecretReference> secret) {
 
@@ -23,7 +23,11 @@ public record HookSubscription(SecretReference url, List<String> events, Optiona
         events = List.copyOf(events);
     }
 
-    /** What is wrong with it, for whoever hands it in; {@code pointer} says where it stands. */
+    /**
+     * Validates the subscription and returns its problems.
+     *
+     * @param pointer the JSON pointer to the subscription in the submitted document
+     */
     public List<Problem> problems(String pointer) {
         List<Problem> problems = new ArrayList<>();
         if (events.isEmpty()) {
@@ -45,7 +49,7 @@ public record HookSubscription(SecretReference url, List<String> events, Optiona
         return events.stream().anyMatch(type::matches);
     }
 
-    /** What this one and another of the same receiver wish for. */
+    /** Combines this subscription with another one for the same receiver. The result has the events of both. */
     HookSubscription and(HookSubscription other) {
         List<String> both =
                 Stream.concat(events.stream(), other.events.stream()).distinct().toList();

@@ -2,7 +2,7 @@ package io.convoy.hooks.subscriptions;
 
 import java.util.List;
 
-/** Knows some of those who want to be told of events; asked anew each time. */
+/** A source of event subscriptions, such as the server's configuration. It is queried again on every use. */
 public interface HookSubscriptions {
 
     List<HookSubscription> standing();

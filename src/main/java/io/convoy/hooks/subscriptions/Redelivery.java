@@ -7,7 +7,10 @@ import io.convoy.hooks.delivery.WebhookAnswer.Refused;
 import java.time.Duration;
 import java.util.Optional;
 
-/** When a subscriber that did not take an event is told again: for as long as it takes, ever less often. */
+/**
+ * Decides when an event is sent again after a subscriber did not accept it. Retries never stop and use exponential
+ * backoff.
+ */
 final class Redelivery {
 
     static final Duration FIRST = Duration.ofSeconds(5);
@@ -17,7 +20,11 @@ final class Redelivery {
 
     private Redelivery() {}
 
-    /** @param attempt one-based: the one that failed */
+    /**
+     * Returns the delay before the next attempt: the one that the subscriber requested, or else the backoff.
+     *
+     * @param attempt the number of the failed attempt, starting at 1
+     */
     static Duration after(int attempt, WebhookAnswer answer) {
         Optional<Duration> wished = answer instanceof NotYet notYet ? notYet.retryAfter() : Optional.empty();
         return wished.orElseGet(() -> backoff(attempt));
@@ -28,7 +35,10 @@ final class Redelivery {
         return doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
     }
 
-    /** Without the subscriber's own words, which are for administrators only. */
+    /**
+     * Describes why a delivery failed. The subscriber's response body is omitted, because only administrators may read
+     * it.
+     */
     static String reason(WebhookAnswer answer) {
         if (answer instanceof Failed failed) {
             return failed.reason();

@@ -15,8 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The two transactions around telling a subscriber what is next. The audit log is the outbox: an entry is there if and only if
- * what it tells of is, entries become visible in the order of their numbers, and a subscriber's place is one number.
+ * Runs the two transactions around a delivery to a subscriber: the claim before it and the settlement after it.
+ *
+ * <p>The audit log serves as a transactional outbox. An entry exists if and only if the change that it describes was
+ * committed, and entries become visible in sequence order. A subscriber's position is therefore a single sequence
+ * number.
  */
 @ApplicationScoped
 class SubscriberLedger {
@@ -36,17 +39,17 @@ class SubscriberLedger {
     }
 
     /**
-     * What a subscriber is to be told next.
+     * The exclusive right to send the events of one audit entry to a subscriber.
      *
-     * @param sequence of the audit entry
-     * @param events of this entry
-     * @param version admits the one write that settles this claim
+     * @param sequence the sequence number of the audit entry
+     * @param events the events derived from that entry
+     * @param version the row version that permits the one write that settles this claim
      */
     record Claim(HookSubscription subscription, long sequence, List<HookEvent> events, long version) {}
 
     /**
-     * The next thing to tell, if there is one and it is due. Nobody else claims for this subscriber until the claim is settled,
-     * or until a time has passed in which telling has surely ended.
+     * Claims the subscriber's next delivery, if there is one and it is due. No other thread or instance can claim for
+     * this subscriber until the claim is settled, or until enough time has passed for the delivery to have timed out.
      */
     @Transactional(TxType.REQUIRES_NEW)
     Optional<Claim> claim(HookSubscription subscription) {
@@ -74,7 +77,11 @@ class SubscriberLedger {
         return Optional.empty();
     }
 
-    /** Writes what came of a claim. Whether it still could: a subscriber may have been claimed anew by then. */
+    /**
+     * Records the result of a claimed delivery.
+     *
+     * @return false if the result was discarded because the subscriber has been claimed again in the meantime
+     */
     @Transactional(TxType.REQUIRES_NEW)
     boolean settle(Claim claim, WebhookAnswer answer) {
         Optional<SubscriberRow> row = store.lock(claim.subscription()).filter(own -> own.version == claim.version());
@@ -98,7 +105,10 @@ class SubscriberLedger {
         row.dueAt = now.plus(Redelivery.after(row.attempts, answer));
     }
 
-    /** Tells it everything after an entry once more, beginning now; whatever is under way for it is settled by nobody. */
+    /**
+     * Schedules all events after the given audit entry for immediate redelivery. A delivery that is in progress can no
+     * longer be settled.
+     */
     @Transactional
     void again(HookSubscription subscription, long after) {
         SubscriberRow row = store.lock(subscription)

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a subscriber is behind.
+ * The delivery status and backlog of one subscriber.
  *
- * @param receiver the reference to its URL
- * @param position the number of the last audit entry that it was told of, or that is no news to it; absent until Convoy has first
- *     seen it
- * @param backlog events that it has yet to be told, counted to {@link #MOST_COUNTED}
- * @param oldest when the first of them happened
- * @param attempts that failed since it last took an event
- * @param reason why the last one failed; empty where none did
- * @param due when it is told next, where something waits
+ * @param receiver the reference to the subscriber's URL
+ * @param position the sequence number of the last audit entry that was delivered or did not match the subscription;
+ *     empty until Convoy has first polled the subscriber
+ * @param backlog the number of undelivered events, capped at {@link #MAX_BACKLOG_COUNT}
+ * @param oldest when the oldest undelivered event happened
+ * @param attempts the number of failed attempts since the last successful delivery
+ * @param reason why the last attempt failed; empty if none failed
+ * @param due the time of the next attempt, if events are waiting
  */
 public record SubscriberReport(
         String receiver,

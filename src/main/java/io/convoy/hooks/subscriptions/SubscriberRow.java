@@ -15,11 +15,11 @@ class SubscriberRow {
     @Id
     String receiver;
 
-    /** The sequence of the last audit entry that it has been told of, or that is no news to it. */
+    /** The sequence number of the last audit entry that was delivered or did not match the subscription. */
     @Column
     long position;
 
-    /** Failed ones since the last success. */
+    /** The number of failed delivery attempts since the last success. */
     @Column
     int attempts;
 
@@ -33,7 +33,10 @@ class SubscriberRow {
     @Nullable
     Instant deliveredAt;
 
-    /** Counts claims and settlements: one who slept through another's claim cannot settle. */
+    /**
+     * Incremented by each claim and settlement, so that a stalled sender cannot settle after another sender has
+     * claimed.
+     */
     @Column
     long version;
 

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Subscribers' places in the audit log, in PostgreSQL. Every method joins the caller's transaction. */
+/** Stores each subscriber's position in the audit log in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
 class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, UnreadableRows {
 
@@ -24,12 +24,15 @@ class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, U
         return findByIdOptional(subscription.url().value());
     }
 
-    /** Nobody else reads or writes it by this method until the transaction ends. */
+    /** Finds the subscriber's row and locks it until the transaction ends. */
     Optional<SubscriberRow> lock(HookSubscription subscription) {
         return findByIdOptional(subscription.url().value(), LockModeType.PESSIMISTIC_WRITE);
     }
 
-    /** Rows of receivers that nobody can be: they are told nothing. What stands there may be a secret, so it is masked. */
+    /**
+     * Lists rows whose receiver is not a valid secret reference and therefore gets no events. The stored value may be a
+     * secret, so it is masked unless it is a short plain name.
+     */
     @Override
     public List<Unreadable> unreadable() {
         return getEntityManager()

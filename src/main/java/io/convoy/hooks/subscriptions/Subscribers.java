@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Those who want to be told of events, whoever names them. */
+/** Lists the event subscribers of all sources, reports their backlogs and triggers redeliveries. */
 @ApplicationScoped
 public class Subscribers {
 
@@ -28,7 +28,7 @@ public class Subscribers {
         this.audit = audit;
     }
 
-    /** Of all sources; where two name the same receiver, the wishes of both. */
+    /** Returns the subscriptions of all sources. Subscriptions with the same receiver are merged. */
     List<HookSubscription> subscriptions() {
         Map<SecretReference, HookSubscription> all = new LinkedHashMap<>();
         sources.stream()
@@ -43,10 +43,10 @@ public class Subscribers {
     }
 
     /**
-     * Sends events once more.
+     * Sends events to a subscriber again.
      *
-     * @param after the sequence of the last entry of the audit log that it need not be told again; where it is absent what waits is
-     *     sent at once
+     * @param after the sequence number of the last audit entry that is not to be resent; if empty, only the waiting
+     *     events are sent, immediately
      */
     @Transactional
     public SubscriberReport redeliver(String receiver, Optional<Long> after, Actor by) {

@@ -1,5 +1,5 @@
 /**
- * Tells subscribers what has happened, one after the other. Its doors are {@link Subscribers} and {@link EventCourier}.
+ * Delivers events to webhook subscribers in order. The entry points are {@link Subscribers} and {@link EventSender}.
  */
 @NullMarked
 package io.convoy.hooks.subscriptions;

@@ -14,10 +14,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/** A customer's automation: a real server on loopback that keeps what it was sent and answers as a test says. */
+/**
+ * A real HTTP server on loopback that stands in for a customer's automation. It records the requests and replies as the
+ * test specifies.
+ */
 public final class Automation implements AutoCloseable {
 
-    /** What it was sent. */
+    /** A request that the server has received. */
     public record Message(String path, Headers headers, String text) {
 
         public String header(String name) {
@@ -25,7 +28,11 @@ public final class Automation implements AutoCloseable {
         }
     }
 
-    /** What it answers. */
+    /**
+     * A response to send.
+     *
+     * @param header the name and the value of one header, or empty
+     */
     public record Answer(int status, String body, List<String> header) {
 
         public static Answer of(int status) {

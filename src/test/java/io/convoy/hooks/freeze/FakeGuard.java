@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Guardrails of nodes that exist only here, for clusters whose name begins with {@code fake}. */
+/** Simulates the guardrails of nodes in memory, for clusters whose name begins with {@code fake}. */
 @Priority(100)
 @ApplicationScoped
 public class FakeGuard implements SchemaGuard {
@@ -23,7 +23,7 @@ public class FakeGuard implements SchemaGuard {
     private final Map<ClusterName, Map<String, String>> drops = new ConcurrentHashMap<>();
     private final Set<String> down = ConcurrentHashMap.newKeySet();
 
-    /** Gives the cluster a node with this setting of its own. */
+    /** Adds a node with the given original guardrail setting. */
     public void node(ClusterName cluster, String node, boolean dropsAllowed) {
         nodes(cluster).put(node, String.valueOf(dropsAllowed));
     }
@@ -40,7 +40,7 @@ public class FakeGuard implements SchemaGuard {
         down.remove(node);
     }
 
-    /** Whether any node of the cluster lets drops pass. */
+    /** Returns whether any node of the cluster allows tables to be dropped. */
     public boolean dropsPass(ClusterName cluster) {
         return nodes(cluster).containsValue("true");
     }

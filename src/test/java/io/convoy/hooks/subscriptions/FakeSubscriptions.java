@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Subscriptions that a test makes and ends; the server's own monitor serves them. */
+/** Holds webhook subscriptions that a test adds and removes. The server's real monitor delivers their events. */
 @ApplicationScoped
 public class FakeSubscriptions implements HookSubscriptions {
 
