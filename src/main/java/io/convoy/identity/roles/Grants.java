@@ -2,10 +2,10 @@ package io.convoy.identity.roles;
 
 import java.util.List;
 
-/** All roles of one caller. */
+/** The roles that one caller has, each with its scope. */
 public record Grants(List<Grant> all) {
 
-    /** What everybody may do where Convoy asks for no token. */
+    /** Full access, which every caller has when Convoy requires no token. */
     public static final Grants EVERYTHING = new Grants(List.of(new Grant(Role.ADMINISTRATOR, Scope.EVERYTHING)));
 
     public Grants {
@@ -20,12 +20,15 @@ public record Grants(List<Grant> all) {
         return scopes(permission).stream().anyMatch(scope -> scope.covers(place));
     }
 
-    /** Whether anything there may be known to them; to all others it does not exist. */
+    /**
+     * Returns whether any grant covers the location. Callers without such a grant are answered as if nothing existed
+     * there.
+     */
     public boolean reach(Place place) {
         return all.stream().anyMatch(grant -> grant.scope().covers(place));
     }
 
-    /** For which parts of the fleet they have a permission; empty where they have it nowhere. */
+    /** Returns the scopes in which the caller has the permission; empty if the caller has it nowhere. */
     public List<Scope> scopes(Permission permission) {
         return all.stream()
                 .filter(grant -> grant.role().allows(permission))

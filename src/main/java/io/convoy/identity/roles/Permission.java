@@ -1,6 +1,9 @@
 package io.convoy.identity.roles;
 
-/** One thing that somebody may be allowed to do. Its word is what a refusal names as missing. */
+/**
+ * An action that a role can allow. A rejected request names the missing permission by its {@link #word()}, such as
+ * {@code plan.approve}.
+ */
 public enum Permission {
     ME_READ("me.read", "see who they are and what they may do"),
     STATUS_READ("status.read", "see what nodes are doing, and whether schemas may be changed"),
@@ -37,7 +40,7 @@ public enum Permission {
         return word;
     }
 
-    /** For people, after "may". */
+    /** Returns a description of the action that completes the phrase "the caller may". */
     public String meaning() {
         return meaning;
     }

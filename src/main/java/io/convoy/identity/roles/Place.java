@@ -3,13 +3,15 @@ package io.convoy.identity.roles;
 import java.util.Set;
 
 /**
- * Where in the fleet a thing belongs.
+ * The location of a resource in the fleet, which decides which grants apply to it.
  *
- * @param parts the scopes that it lies in, for example {@code tenant:acme} and {@code environment:staging}
+ * @param scopes the scopes that contain the resource, for example {@code tenant:acme} and {@code environment:staging}
  */
 public record Place(Set<String> parts) {
 
-    /** In no part of the fleet: the program, the audit record, a cluster that nobody knows. */
+    /**
+     * The location of resources that belong to no narrower scope: the program, the audit record and unknown clusters.
+     */
     public static final Place FLEET = new Place(Set.of());
 
     public static Place in(String part) {

@@ -26,7 +26,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What people and programs are to Convoy, and what each may do: the table in {@code docs/security.md}. */
+/** The roles of users and programs, with their permissions. {@code docs/security.md} shows them as a table. */
 public enum Role {
     VIEWER(ME_READ, STATUS_READ, FLEET_READ, CALENDAR_READ),
     PLANNER(ME_READ, STATUS_READ, FLEET_READ, CALENDAR_READ, INVENTORY_IMPORT, PLAN_MAKE, PLAN_COMMENT, PROGRAM_WRITE),
@@ -46,7 +46,7 @@ public enum Role {
             MOVE_OVERRIDE,
             GATE_ANSWER,
             AUDIT_READ),
-    /** Stops what does harm; somebody else decides when it goes on. */
+    /** The role that may stop or roll back harmful runs, but may not start or resume them. */
     ON_CALL(
             ME_READ,
             STATUS_READ,
@@ -58,14 +58,17 @@ public enum Role {
             MOVE_STOP,
             MOVE_UNDO,
             AUDIT_READ),
-    /** A customer's jobs. */
+    /** The role for a customer's automated jobs, which take schema permits. */
     AUTOMATION(ME_READ, STATUS_READ, PERMIT_TAKE),
     AUDITOR(ME_READ, STATUS_READ, FLEET_READ, CALENDAR_READ, AUDIT_READ, TOKEN_READ),
-    /** The address of a calendar that somebody subscribes to: it stands in other programs, and in logs. */
+    /**
+     * The role for the token in a calendar subscription URL. It has minimal rights, because the URL ends up in other
+     * programs and in logs.
+     */
     CALENDAR(ME_READ, CALENDAR_READ),
     ADMINISTRATOR(Permission.values());
 
-    // Nobody is handed it, so nobody changes it.
+    // The set is never exposed, so it cannot be modified.
     @SuppressWarnings("ImmutableEnumChecker")
     private final Set<Permission> permissions;
 
@@ -77,7 +80,7 @@ public enum Role {
         return permissions.contains(permission);
     }
 
-    /** For example {@code on-call}. */
+    /** Returns the role's name as written in grants, for example {@code on-call}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -2,7 +2,10 @@ package io.convoy.identity.roles;
 
 import java.util.regex.Pattern;
 
-/** The part of the fleet for which somebody has a role: {@code *}, {@code tenant:NAME}, {@code environment:NAME} or {@code wave:NAME}. */
+/**
+ * The part of the fleet to which a role applies: {@code *}, {@code tenant:NAME}, {@code environment:NAME} or {@code
+ * wave:NAME}.
+ */
 public record Scope(String value) {
 
     private static final Pattern FORM = Pattern.compile("\\*|(tenant|environment|wave):[^\\p{Cntrl}]{1,100}");

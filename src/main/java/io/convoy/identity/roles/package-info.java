@@ -1,4 +1,4 @@
-/** Roles, what they allow, and for which part of the fleet. Its door is {@link Grants}. */
+/** Roles, their permissions, and the parts of the fleet to which they apply. The entry point is {@link Grants}. */
 @NullMarked
 package io.convoy.identity.roles;
 

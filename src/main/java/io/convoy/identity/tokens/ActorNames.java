@@ -2,7 +2,7 @@ package io.convoy.identity.tokens;
 
 import java.util.regex.Pattern;
 
-/** How those are called who use the API. */
+/** Validates the names of the users and programs that call the API. */
 public final class ActorNames {
 
     public static final String FORM = "letters, digits and . _ @ + -, at most 64";

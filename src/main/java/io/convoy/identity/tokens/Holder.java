@@ -3,5 +3,5 @@ package io.convoy.identity.tokens;
 import io.convoy.base.Actor;
 import io.convoy.identity.roles.Grants;
 
-/** Who has a token, and what it lets them do. */
+/** The actor that a token identifies, with the token's grants. */
 public record Holder(Actor actor, Grants grants) {}

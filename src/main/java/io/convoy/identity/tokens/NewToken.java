@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What somebody wants of a token.
+ * A request to create a token.
  *
- * @param name the person or program that gets it
- * @param expiresAt from here on it is refused; empty for never
+ * @param name the user or program that gets the token
+ * @param expiresAt the time from which the token is rejected; empty if it never expires
  */
 public record NewToken(String name, Grants grants, Optional<Instant> expiresAt) {
 

@@ -10,7 +10,10 @@ import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.Map;
 
-/** Tells the audit record who has tried what they may not do; a job that tries every second is told of once in ten minutes. */
+/**
+ * Writes calls that lacked a permission to the audit record. Each pair of caller and permission is recorded at most
+ * once in ten minutes, so that a retrying job does not flood the record.
+ */
 @ApplicationScoped
 public class RefusedCalls {
 
@@ -29,9 +32,9 @@ public class RefusedCalls {
     }
 
     /**
-     * Writes it down unless that was done lately.
+     * Records a denied call, unless the same denial was recorded recently.
      *
-     * @param call for example {@code PUT /api/v1/program}
+     * @param call the HTTP method and path, for example {@code PUT /api/v1/program}
      */
     @Transactional
     public void note(Actor actor, Permission missing, String call) {

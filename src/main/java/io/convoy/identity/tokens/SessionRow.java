@@ -14,7 +14,7 @@ class SessionRow {
     @Id
     String hash;
 
-    /** Of the token with which somebody has signed in: the session ends with it. */
+    /** The hash of the token that was used to sign in. The session ends when that token becomes invalid. */
     @Column(name = "token_hash")
     String tokenHash;
 

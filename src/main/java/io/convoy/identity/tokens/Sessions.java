@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * People who have signed in to the console with a token of theirs. Their browser keeps a key of its own instead of the token; it is
- * worth nothing once the token is not, and after {@link #LENGTH}.
+ * Manages the sessions of users who have signed in to the console with a token. The browser stores a session key
+ * instead of the token. The key expires with the token, or after {@link #LIFETIME}.
  */
 @ApplicationScoped
 public class Sessions {
@@ -37,10 +37,10 @@ public class Sessions {
     }
 
     /**
-     * Signs in whoever has this token.
+     * Starts a session for the holder of the token.
      *
-     * @param address from where they come, for {@link UnknownTokens}
-     * @return the session's key; empty where the token is nobody's
+     * @param address the client's address, by which {@link UnknownTokenLimiter} counts failed attempts
+     * @return the session key; empty if the token is not valid
      */
     @Transactional
     public Optional<String> open(String token, String address) {
@@ -59,7 +59,7 @@ public class Sessions {
         return Optional.of(key);
     }
 
-    /** Who has this session; empty once it has ended, or its token was revoked or exchanged. */
+    /** Returns the holder of the session; empty if the session has ended or its token was revoked or rotated. */
     @Transactional
     public Optional<Holder> holderOf(String key) {
         return store.findByIdOptional(hash(key))
@@ -67,7 +67,7 @@ public class Sessions {
                 .flatMap(row -> holders.ofHash(row.tokenHash));
     }
 
-    /** Signs out. Repeating it does no harm. */
+    /** Ends the session. The call is idempotent. */
     @Transactional
     public void close(String key) {
         store.deleteById(hash(key));

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A token as all may know it who look after tokens: without its secret.
+ * The metadata of a token, without its secret.
  *
- * @param name the person or program that has it
- * @param lastUsedAt to the minute
+ * @param name the user or program that holds the token
+ * @param lastUsedAt the time of the last use, accurate to one minute
  */
 public record Token(
         String id,
@@ -20,14 +20,14 @@ public record Token(
         Optional<Instant> expiresAt,
         Optional<Instant> lastUsedAt) {
 
-    /** A token that has just been made, with what its holder needs: nobody is told it again. */
+    /** A newly created or rotated token with its secret text, which is shown only this once. */
     public record Issued(Token token, TokenText text) {}
 
     boolean isValidAt(Instant now) {
         return expiresAt.map(now::isBefore).orElse(true);
     }
 
-    /** In the audit record both the person and the token are named. */
+    /** Returns the token's holder. Its actor names both the user and the token, so that the audit record shows both. */
     Holder holder() {
         return new Holder(Actor.withToken(name, id), grants);
     }

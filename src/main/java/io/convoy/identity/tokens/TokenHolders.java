@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whose a token is, be it one of the tokens file or one that Convoy has made. */
+/** Resolves a token to its holder, using both the tokens file and the tokens that Convoy has issued. */
 @ApplicationScoped
 public class TokenHolders {
 
@@ -20,12 +20,12 @@ public class TokenHolders {
         this.made = made;
     }
 
-    /** Whether nobody is let in without a token. */
+    /** Returns whether every request needs a token. */
     public boolean areRequired() {
         return required;
     }
 
-    /** Asks no database. */
+    /** Looks the token up in the tokens file only, without a database query. */
     public Optional<Holder> inFile(String token) {
         return file.flatMap(tokens -> tokens.holderOf(token));
     }
@@ -34,13 +34,13 @@ public class TokenHolders {
         return inFile(token).or(() -> TokenText.parse(token).flatMap(made::holderOf));
     }
 
-    /** By the hash of the token. */
+    /** Returns the holder of the token with the given hex-encoded SHA-256 hash. */
     Optional<Holder> ofHash(String hash) {
         return file.flatMap(tokens -> tokens.holderOfHash(HexFormat.of().parseHex(hash)))
                 .or(() -> made.holderOfHash(hash));
     }
 
-    /** Everybody who has a token that is valid now. */
+    /** Returns the holders of all currently valid tokens. */
     public List<Holder> all() {
         return Stream.concat(file.stream().flatMap(tokens -> tokens.holders().stream()), made.holders().stream())
                 .toList();

@@ -21,7 +21,7 @@ class TokenRow {
     @Column
     String name;
 
-    /** One on each line. */
+    /** The token's grants, one per line. */
     @Column
     String roles;
 

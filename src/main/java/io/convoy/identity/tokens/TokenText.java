@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * A token as its holder has it: {@code convoy_ID_SECRET}, where scanners for lost secrets find it, with a checksum at its end, so
- * that a slip is told from a token that was revoked.
+ * The secret text of a token, in the form {@code convoy_ID_SECRET}. The fixed prefix lets secret scanners find leaked
+ * tokens. A checksum at the end distinguishes a mistyped token from a revoked one.
  */
 public final class TokenText {
 
-    /** No other token begins with it. */
+    /** The prefix that distinguishes Convoy's tokens from those of other systems. */
     public static final String PREFIX = "convoy_";
 
     private static final Pattern FORM = Pattern.compile(PREFIX + "([0-9a-f]{10})_[0-9a-f]{56}");
@@ -40,7 +40,7 @@ public final class TokenText {
         return new TokenText(id, text + checksum(text));
     }
 
-    /** Empty for what never was a token. */
+    /** Parses a token; returns empty if its syntax or checksum is wrong. */
     public static Optional<TokenText> parse(String text) {
         Matcher parts = FORM.matcher(text);
         int end = text.length() - CHECKSUM;
@@ -53,7 +53,7 @@ public final class TokenText {
         return id;
     }
 
-    /** To be shown once, to whoever made it. */
+    /** Returns the secret text, which is shown once to the token's creator. */
     public String reveal() {
         return secret;
     }
@@ -62,7 +62,7 @@ public final class TokenText {
         return HexFormat.of().formatHex(hash(secret));
     }
 
-    /** In a time that does not tell how much of it is right. */
+    /** Compares this token's hash with a stored one in constant time, to prevent timing attacks. */
     boolean hasHash(String known) {
         return MessageDigest.isEqual(HexFormat.of().parseHex(known), hash(secret));
     }

@@ -18,13 +18,19 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Makes, exchanges and revokes tokens, and knows their holders; each instance sees at once what another has changed. */
+/**
+ * Creates, rotates and revokes tokens, and resolves them to their holders. Nothing is cached, so each instance sees
+ * another instance's changes immediately.
+ */
 @ApplicationScoped
 public class Tokens {
 
     private static final Logger LOG = Logger.getLogger(Tokens.class);
 
-    /** One who asks often does not write at each question. */
+    /**
+     * The minimum interval between updates of a token's last use, so that a busy client does not cause a write per
+     * request.
+     */
     private static final Duration USE_IS_NOTED_EVERY = Duration.ofMinutes(1);
 
     private final TokenStore store;
@@ -48,7 +54,7 @@ public class Tokens {
         return new Token.Issued(token, text);
     }
 
-    /** Gives a token a new secret; the old one is refused from now on. */
+    /** Gives a token a new secret. The old secret is rejected from now on. */
     @Transactional
     public Token.Issued rotate(String id, Actor by) {
         TokenRow row = required(id);
@@ -65,7 +71,7 @@ public class Tokens {
         record("token.revoked", row.token(), by);
     }
 
-    /** By the names of their holders. */
+    /** Returns all tokens, sorted by the names of their holders. */
     @Transactional
     public List<Token> all() {
         return store.list("order by name, createdAt, id").stream()
@@ -78,7 +84,7 @@ public class Tokens {
         return all().stream().map(Token::id).collect(Collectors.toSet());
     }
 
-    /** Of the tokens that are valid now. */
+    /** Returns the holders of all unexpired tokens. */
     @Transactional
     List<Holder> holders() {
         Instant now = now();
@@ -88,12 +94,14 @@ public class Tokens {
                 .toList();
     }
 
-    /** Empty for a token that was revoked, exchanged or has expired. */
+    /** Returns the token's holder; empty if the token was revoked or rotated, or has expired. */
     public Optional<Holder> holderOf(TokenText text) {
         return holderOf(() -> store.findByIdOptional(text.id()).filter(row -> text.hasHash(row.hash)));
     }
 
-    /** The same for whoever has shown it before. */
+    /**
+     * Returns the holder of the token with the given hash. Sessions use this, because they store only the token's hash.
+     */
     Optional<Holder> holderOfHash(String hash) {
         return holderOf(() -> store.find("hash", hash).firstResultOptional());
     }
@@ -113,8 +121,8 @@ public class Tokens {
                 QuarkusTransaction.requiringNew()
                         .run(() -> store.update("lastUsedAt = ?1 where id = ?2", now, token.id()));
             } catch (RuntimeException e) {
-                // A database that cannot write, for want of room perhaps, keeps nobody from reading.
-                LOG.debugf(e, "The use of token %s was not noted", token.id());
+                // A database that cannot write, for example because its disk is full, must not block read requests.
+                LOG.debugf(e, "The last use of token %s could not be recorded", token.id());
             }
         }
     }

@@ -5,17 +5,20 @@ import io.smallrye.config.WithDefault;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Whether clients identify themselves with tokens, and where some of these are. */
+/** The settings for token authentication. */
 @ConfigMapping(prefix = "convoy.tokens")
 public interface TokensConfig {
 
     /**
-     * A file with a {@code name:token} on each line, and roles behind it; empty lines and those that begin with # do not count.
-     * With it, every request to the API needs a token.
+     * A file with {@code name:token} on each line, followed by the token's roles. Empty lines and lines that begin with
+     * # are ignored. If the file is set, every API request needs a token.
      */
     Optional<Path> file();
 
-    /** Asks for a token without such a file, too; those made by {@code convoy token create} count always. */
+    /**
+     * Whether a token is required even without a tokens file. Tokens from {@code convoy token create} are always
+     * accepted.
+     */
     @WithDefault("false")
     boolean required();
 }

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The tokens in a file; kept and compared as hashes, so that neither memory nor time gives one away. */
+/**
+ * The tokens of the tokens file. They are held and compared as hashes, so that neither a heap dump nor a timing attack
+ * reveals one.
+ */
 final class TokensFile {
 
     private static final int SHORTEST = 16;
@@ -37,7 +40,7 @@ final class TokensFile {
     private static void refuseReadable(Path file) throws IOException {
         if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
             throw new IllegalStateException("Every user of this machine can read the tokens in " + file
-                    + ": run chmod 600 " + file + ", then exchange the tokens");
+                    + ": run chmod 600 " + file + ", then rotate the tokens");
         }
     }
 
@@ -55,7 +58,7 @@ final class TokensFile {
         return new TokensFile(hashes);
     }
 
-    /** Its messages never repeat the line, which holds the token. */
+    /** Parses one line and adds its token. Error messages never quote the line, because it contains the token. */
     private static void add(Map<Holder, byte[]> hashes, String line, String place) {
         int colon = line.indexOf(':');
         String name = colon < 0 ? "" : line.substring(0, colon);
@@ -71,7 +74,9 @@ final class TokensFile {
         hashes.put(new Holder(actor, grants(List.of(words).subList(1, words.length), place)), TokenText.hash(words[0]));
     }
 
-    /** Who has no role written has all rights, as everybody had before there were roles. */
+    /**
+     * Parses a line's roles. A line without roles grants full access, for compatibility with files that predate roles.
+     */
     private static Grants grants(List<String> roles, String place) {
         try {
             return roles.isEmpty() ? Grants.EVERYTHING : Grants.parse(roles);
@@ -84,7 +89,9 @@ final class TokensFile {
         return hashes.keySet();
     }
 
-    /** Whose token it is. Looks at every token, however early one fits. */
+    /**
+     * Returns the token's holder. All entries are compared even after a match, so that the time taken reveals nothing.
+     */
     Optional<Holder> holderOf(String token) {
         return holderOfHash(TokenText.hash(token));
     }

@@ -18,20 +18,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Slows down whoever tries tokens that are nobody's, and tells the audit record of it.
+ * Rate-limits clients that send unknown tokens, and reports them in the audit record.
  *
- * <p>Tries are counted by the address from which they come. Behind a proxy that is the same for all, so nobody who has a token is
- * kept waiting: where there are too many tries, tokens with ids that there are not are refused without a look into the database.
+ * <p>Attempts are counted per client address. Behind a proxy all clients share one address, so valid tokens are never
+ * throttled: once an address exceeds the limit, only tokens with an unknown id are rejected without a database query.
  */
 @ApplicationScoped
 public class UnknownTokens {
 
-    /** From one address, within {@link #WINDOW}. */
+    /** The number of failed attempts that one address may make within {@link #WINDOW}. */
     static final int MOST = 60;
 
     static final Duration WINDOW = Duration.ofMinutes(1);
 
-    /** How many addresses the audit record is told of within {@link #QUIET}, each of them once. */
+    /**
+     * The maximum number of addresses written to the audit record within {@link #AUDIT_PERIOD}. Each is written once.
+     */
     static final int MOST_TOLD = 20;
 
     private static final Duration QUIET = Duration.ofMinutes(10);
@@ -54,11 +56,14 @@ public class UnknownTokens {
 
     private static Caffeine<Object, Object> cache(Duration length, Clock clock) {
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
-        // In the caller's thread: what has expired is counted below.
+        // Evict in the caller's thread, because the size estimate below would otherwise include expired entries.
         return Caffeine.newBuilder().ticker(ticker).executor(Runnable::run).expireAfterWrite(length);
     }
 
-    /** Whose token it is; empty where it is nobody's, and where nobody looks. */
+    /**
+     * Returns the token's holder; empty if the token is unknown, or if the address is over its limit and the token's id
+     * is not in the cache.
+     */
     public Optional<Holder> holderOf(TokenText token, String address) {
         boolean heard = !areTooMany(address) || ids.get("all").contains(token.id());
         return heard ? tokens.holderOf(token) : Optional.empty();
@@ -70,11 +75,15 @@ public class UnknownTokens {
                 .isPresent();
     }
 
-    /** One more is nobody's. Answers how long its sender has to wait before another one is heard; empty for not at all. */
+    /**
+     * Counts one attempt with an unknown token.
+     *
+     * @return how long the client has to wait before its next attempt; empty if it is still within the limit
+     */
     public Optional<Duration> note(String address) {
         tries.get(address, unheard -> new AtomicInteger()).incrementAndGet();
         if (isNews(address)) {
-            // Not by the thread that reads requests: it must never wait for a database.
+            // Use a worker thread, because the event loop that reads requests must never block on the database.
             Infrastructure.getDefaultWorkerPool()
                     .execute(() -> QuarkusTransaction.requiringNew().run(() -> tell(address)));
         }

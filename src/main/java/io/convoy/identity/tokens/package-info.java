@@ -1,6 +1,6 @@
 /**
- * The tokens with which callers identify themselves: from a file, and from the database; and sessions of
- * people who have shown theirs. Its doors are {@link Tokens} and {@link Sessions}.
+ * API tokens, from a file and from the database, and the console sessions that are started with them. The entry points
+ * are {@link TokenService} and {@link ConsoleSessions}.
  */
 @NullMarked
 package io.convoy.identity.tokens;
