@@ -1,4 +1,7 @@
-/** The fleets as their owners describe them: clusters, nodes, targets; how they are read, compared and kept. */
+/**
+ * The inventory, which describes a fleet's clusters, nodes and targets, and the code that reads, compares and stores
+ * it.
+ */
 @NullMarked
 package io.convoy.inventory;
 

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads how a cluster is reached; a secret in place of a reference is refused without being repeated. */
+/**
+ * Binds the {@code access} section of a cluster. A literal secret in place of a secret reference is rejected, and the
+ * message does not quote it.
+ */
 final class AccessBinder {
 
     private static final List<String> KEYS = List.of("contactPoints", "credentials", "jmx");

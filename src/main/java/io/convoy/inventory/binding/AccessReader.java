@@ -16,16 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads how a cluster is reached that is in no file: the same keys as under {@code access}, with the same checks. */
+/**
+ * Builds a cluster's {@link Access} from request parameters instead of a file, with the same keys and checks as the
+ * inventory's {@code access} section.
+ */
 public final class AccessReader {
 
     private AccessReader() {}
 
     /**
-     * The way to one address.
+     * Returns the access settings for one contact point.
      *
-     * @param keys with a dot where one stands under another, as in {@code jmx.port}
-     * @throws Refusal whose problems point to the keys
+     * @param keys the settings; nested keys are joined by a dot, as in {@code jmx.port}
+     * @throws Refusal if the settings are invalid; each problem points to its key
      */
     public static Access read(Endpoint address, Kind kind, Map<String, String> keys) {
         Place place = Place.root(0, 0);

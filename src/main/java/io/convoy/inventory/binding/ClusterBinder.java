@@ -18,7 +18,7 @@ import io.convoy.inventory.model.Words;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads one cluster from the tree. */
+/** Binds one entry of a parsed inventory's {@code clusters} list to a {@link Cluster}. */
 public final class ClusterBinder {
 
     private static final List<String> KEYS = List.of(
@@ -35,7 +35,7 @@ public final class ClusterBinder {
             "target",
             "metadata");
 
-    /** Stands in for a missing name, so that the rest of the cluster is checked all the same. */
+    /** A placeholder for a missing name, so that the rest of the cluster can still be validated. */
     private static final ClusterName UNNAMED = new ClusterName("unnamed");
 
     private final Problems problems;
@@ -48,7 +48,7 @@ public final class ClusterBinder {
         this.sharing = sharing;
     }
 
-    /** The cluster, or empty when anything in it is a problem. */
+    /** Returns the cluster, or empty if any part of it is invalid. */
     public Optional<Cluster> bind(Item item) {
         return Fields.of(item, problems, KEYS).flatMap(this::cluster);
     }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the datacenters of one cluster: first the present ones, then those that are planned. */
+/**
+ * Binds the datacenters of one cluster. The current datacenters must be bound before the target ones, which refer to
+ * them.
+ */
 final class DatacenterBinder {
 
     private static final List<String> KEYS = List.of("name", "provider", "region", "racks", "nodes", "controllers");
@@ -56,7 +59,8 @@ final class DatacenterBinder {
     private Optional<TargetDatacenter> planned(Fields fields) {
         Optional<String> replaces = fields.optional("replaces", this::presentName);
         Optional<Fields> replaced = replaces.map(present::get);
-        // A datacenter stands where the one stood that it replaces, unless it says otherwise.
+        // A target datacenter inherits the provider and region of the datacenter that it replaces, unless it sets its
+        // own.
         Inheritance inheritance =
                 key -> replaced.flatMap(given -> given.item(key)).or(() -> defaults.item(key));
         return datacenter(fields, inheritance).map(datacenter -> new TargetDatacenter(datacenter, replaces));
@@ -94,7 +98,7 @@ final class DatacenterBinder {
         return name;
     }
 
-    /** What a datacenter takes over where it says nothing. */
+    /** Supplies the values that a datacenter inherits for the keys that it omits. */
     private interface Inheritance {
         Optional<Item> of(String key);
     }

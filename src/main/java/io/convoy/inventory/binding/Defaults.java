@@ -8,7 +8,7 @@ import io.convoy.inventory.model.Words;
 import java.util.List;
 import java.util.Optional;
 
-/** What the clusters of a file inherit where they say nothing themselves. */
+/** The {@code defaults} section of an inventory file, which supplies the values that a cluster omits. */
 public final class Defaults {
 
     public static final Defaults NONE = new Defaults(Optional.empty(), Optional.empty(), Optional.empty());
@@ -27,7 +27,7 @@ public final class Defaults {
         this.owner = owner;
     }
 
-    /** Checks all of it, also what no cluster happens to need. */
+    /** Binds and validates the whole section, including values that no cluster inherits. */
     static Defaults of(Item item, Problems problems) {
         Optional<Fields> fields = Fields.of(item, problems, KEYS);
         Optional<Fields> versions =
@@ -46,7 +46,7 @@ public final class Defaults {
         given.optional("region", Words::loweredWord);
     }
 
-    /** A default that is the same for every kind of cluster. */
+    /** Returns a default that applies to both Cassandra and Kafka clusters. */
     Optional<Item> item(String key) {
         return fields.flatMap(given -> given.item(key));
     }

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The values of one mapping, asked for by key; what is wrong or missing becomes a problem, and the answer is empty. */
+/**
+ * Reads the values of one YAML or JSON mapping by key. An invalid or missing value is recorded as a problem and
+ * returned as empty.
+ */
 final class Fields {
 
     private final Mapping mapping;
@@ -28,7 +31,10 @@ final class Fields {
         this.problemsBefore = problems.count();
     }
 
-    /** The mapping's fields; every key that is not a known one is reported with the nearest that is. */
+    /**
+     * Creates a reader for the item, or returns empty if it is not a mapping. Each unknown key is reported, with the
+     * most similar known key as a suggestion.
+     */
     static Optional<Fields> of(Item item, Problems problems, List<String> known) {
         if (!(item instanceof Mapping mapping)) {
             problems.add(item.place(), "Found " + item.description() + ": write the keys " + String.join(", ", known));
@@ -43,7 +49,10 @@ final class Fields {
         return Optional.of(fields);
     }
 
-    /** Whether nothing was found wrong since its keys were looked at: only then it can be built. */
+    /**
+     * Returns whether no problem has been recorded since this reader was created. Only then may the caller build an
+     * object from the values.
+     */
     boolean sound() {
         return problems.count() == problemsBefore;
     }
@@ -60,7 +69,7 @@ final class Fields {
         return item(key).isPresent();
     }
 
-    /** The text as it stands there, unchecked. */
+    /** Returns the key's text without validating it. */
     Optional<String> text(String key) {
         return item(key)
                 .filter(Scalar.class::isInstance)
@@ -71,7 +80,7 @@ final class Fields {
         return optional(key, Optional.empty(), reader);
     }
 
-    /** The value of the key, or else the inherited one. */
+    /** Parses the key's value, or the inherited value if the key is absent. */
     <T> Optional<T> optional(String key, Optional<Item> inherited, Function<String, T> reader) {
         return item(key).or(() -> inherited).flatMap(item -> read(key, item, reader));
     }
@@ -81,18 +90,18 @@ final class Fields {
         return optional(key, reader);
     }
 
-    /** The value of the key, or else the inherited one; it is a problem when there is neither. */
+    /** Parses the key's value, or the inherited value if the key is absent. Records a problem if there is neither. */
     <T> Optional<T> required(String key, Optional<Item> inherited, Function<String, T> reader) {
         reportIf(!has(key) && inherited.isEmpty(), key, "is missing, here and in 'defaults'");
         return optional(key, inherited, reader);
     }
 
-    /** The items of a list; none when the key is absent. */
+    /** Returns the items of the key's list; empty if the key is absent. */
     List<Item> list(String key) {
         return item(key).map(item -> items(key, item)).orElse(List.of());
     }
 
-    /** The items of a list that has at least one. */
+    /** Returns the items of the key's list. Records a problem if the list is absent or empty. */
     List<Item> requiredList(String key) {
         List<Item> items = list(key);
         reportIf(!has(key), key, "is missing");

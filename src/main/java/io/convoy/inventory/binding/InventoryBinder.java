@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a whole inventory from the tree, and what must hold between its clusters. */
+/** Binds a parsed inventory to a {@link Fleet} and checks the rules that span several clusters. */
 final class InventoryBinder {
 
     private static final List<String> KEYS = List.of("apiVersion", "kind", "fleet", "defaults", "clusters");
 
-    /** Each is looked at, however few bytes say how many there are. */
+    /**
+     * The maximum number of nodes in a fleet. A tiny file can declare huge node counts, and each node is expanded and
+     * checked.
+     */
     private static final int MOST_NODES = 500_000;
 
     private final Problems problems;
@@ -29,7 +32,7 @@ final class InventoryBinder {
         this.problems = problems;
     }
 
-    /** The fleet; throws the refusal with all problems when there is one. */
+    /** Returns the fleet, or throws a {@code Refusal} that lists all problems of the document. */
     Fleet bind(Item document) {
         Fields fields = Fields.of(document, problems, KEYS).orElseThrow(problems::refusal);
         fields.required("apiVersion", text -> only("convoy/v1", text));
@@ -65,7 +68,8 @@ final class InventoryBinder {
             }
         }
         clusters.forEach(cluster -> kinds.put(cluster.name(), cluster.kind()));
-        // Clusters with problems of their own are there too, whatever their kind.
+        // An invalid cluster still exists in the file. Assume Kafka, so that references to it cause no further
+        // problems.
         places.keySet().forEach(name -> kinds.putIfAbsent(name, Kind.KAFKA));
         sharing.check(kinds, problems);
         return clusters;

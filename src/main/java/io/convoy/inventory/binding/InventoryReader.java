@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns files into a fleet: bytes, text, tree, model. All of their mistakes come back in one {@code Refusal}, each with line,
- * column and JSON pointer.
+ * Reads inventory files into a {@link Fleet}: it decodes the bytes, parses the text into a tree and binds the tree to
+ * the model. All problems are reported in one {@code Refusal}, each with its line, column and JSON pointer.
  */
 public final class InventoryReader {
 
-    /** Deeper than any inventory, and far from what would hurt. */
+    /** The maximum nesting depth. It exceeds that of any real inventory and is far too small to overflow the stack. */
     public static final int DEEPEST = 30;
 
     private final ByteSize largestFile;
@@ -30,20 +30,23 @@ public final class InventoryReader {
     }
 
     /**
-     * Reads a fleet.
+     * Reads a fleet from one file.
      *
-     * @param fleet names the fleet of files that cannot; Convoy's own form names it itself
+     * @param fleetName the name to use if the format cannot name a fleet; Convoy's native format carries its own
      */
     public Fleet read(byte[] file, ImportFormat format, String fleet) {
         return reading(file, format, fleet).fleet();
     }
 
-    /** The same, with what is no mistake and was left out. */
+    /** Reads a fleet from one file, with a report of what was guessed or ignored. */
     public Reading reading(byte[] file, ImportFormat format, String fleet) {
         return reading(Sources.of(file, format), fleet);
     }
 
-    /** The same from several files, which are merged cluster by cluster. */
+    /**
+     * Reads a fleet from one or more files, which are merged cluster by cluster, with a report of what was guessed or
+     * ignored.
+     */
     public Reading reading(Sources sources, String fleet) {
         Problems problems = new Problems();
         SourceText.check(
@@ -81,10 +84,10 @@ public final class InventoryReader {
     }
 
     /**
-     * What was read, and for people what was made of it.
+     * The fleet that was read, and how the files were interpreted.
      *
-     * @param said the columns in which a table, or their like in which a tool, says something
-     * @param withEnvironment the clusters whose environment is said and not guessed
+     * @param providedColumns the columns, or equivalent fields of a tool's output, for which the files have a value
+     * @param clustersWithEnvironment the clusters whose environment was stated rather than guessed
      */
     public record Reading(
             Fleet fleet, Origin origin, Set<String> said, Set<String> withEnvironment, SourceReport report) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads who keeps a Kafka cluster's metadata. */
+/** Binds the {@code metadata} section of a Kafka cluster, which selects ZooKeeper or KRaft. */
 final class KafkaMetadataBinder {
 
     private static final List<String> KEYS = List.of("mode", "servers", "chroot", "sharedWith", "credentials");
@@ -27,7 +27,10 @@ final class KafkaMetadataBinder {
         this.sharing = sharing;
     }
 
-    /** Reads it; what a cluster without a valid name says of others is not compared with what they say. */
+    /**
+     * Binds the section. If the cluster has no valid name, its {@code sharedWith} list is not cross-checked against
+     * other clusters.
+     */
     Optional<KafkaMetadata> bind(Item item, Optional<ClusterName> cluster) {
         return Fields.of(item, problems, KEYS).flatMap(fields -> {
             Optional<Mode> mode = fields.required("mode", text -> Words.oneOf(Mode.class, "a mode of metadata", text));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads how clients of a Kafka cluster log in and encrypt, from the keys of its {@code access}. */
+/** Binds the authentication and encryption keys in the {@code access} section of a Kafka cluster. */
 final class KafkaSecurityBinder {
 
     private static final String PROTOCOL = "securityProtocol";
@@ -28,7 +28,7 @@ final class KafkaSecurityBinder {
         this.problems = problems;
     }
 
-    /** Empty where nobody has said anything, and where something is wrong with it. */
+    /** Returns the security settings; empty if none of their keys is set, or if they are invalid. */
     Optional<KafkaSecurity> bind(Fields access) {
         return KEYS.stream().noneMatch(access::has)
                 ? Optional.empty()

@@ -8,7 +8,7 @@ import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads where the resource stands that describes a cluster on Kubernetes. */
+/** Binds {@code access.kubernetes}, which locates the custom resource of a cluster that runs on Kubernetes. */
 final class KubernetesBinder {
 
     static final String KEY = "kubernetes";
@@ -46,7 +46,7 @@ final class KubernetesBinder {
     private static boolean isStandard(String rebuild) {
         if (!List.of("consistent", "standard").contains(rebuild)) {
             throw new IllegalArgumentException(
-                    Quoted.of(rebuild) + " is no kind of rebuild: write consistent or standard");
+                    Quoted.of(rebuild) + " is not a rebuild mode: write consistent or standard");
         }
         return rebuild.equals("standard");
     }

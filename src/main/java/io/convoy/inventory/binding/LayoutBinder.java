@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the nodes of a datacenter, counted or named. */
+/** Binds the nodes of a datacenter, which are given either as counts per rack or as a list of names. */
 final class LayoutBinder {
 
     private static final List<String> RACK_KEYS = List.of("name", "nodes", "nodeSize");
@@ -43,7 +43,10 @@ final class LayoutBinder {
         return layout(datacenter, counted ? "racks" : "nodes", counted);
     }
 
-    /** Controllers that are no brokers, written as the datacenter's other nodes are. */
+    /**
+     * Binds the dedicated KRaft controllers. They must use the same notation, counts or names, as the datacenter's
+     * other nodes.
+     */
     Optional<NodeLayout> controllers(Fields datacenter) {
         return datacenter.has("controllers")
                 ? layout(datacenter, "controllers", datacenter.has("racks"))

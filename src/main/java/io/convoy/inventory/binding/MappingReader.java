@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the file in which people say how to read files that are not Convoy's. */
+/**
+ * Reads a mapping file ({@code --mapping}), in which the operator describes how to interpret files that are not in
+ * Convoy's format.
+ */
 final class MappingReader {
 
     private static final List<String> KEYS = List.of("apiVersion", "kind", "columns", "clusters", "values");
@@ -72,7 +75,7 @@ final class MappingReader {
                         .orElse("write one of " + String.join(", ", known));
     }
 
-    /** The keys and single values of a mapping; none where it is missing. */
+    /** Returns the scalar entries of the mapping under the key; empty if the key is absent. */
     private Map<String, Scalar> entries(Fields fields, String key) {
         Map<String, Scalar> entries = new HashMap<>();
         fields.item(key).ifPresent(item -> {

@@ -1,11 +1,14 @@
 package io.convoy.inventory.binding;
 
-/** What a source can say of a cluster. */
+/** The kind of an import's source, which determines how completely it can describe a cluster. */
 public enum Origin {
-    /** Convoy's own form: everything. What it leaves out is not so. */
+    /**
+     * Convoy's native format, which describes a cluster completely. A value that it omits is removed from the stored
+     * cluster.
+     */
     INVENTORY,
-    /** A table: whose a cluster is and where it stands, but not what shall become of it. */
+    /** A table, which gives a cluster's owner and nodes but not its migration target. */
     TABLE,
-    /** What another tool keeps or prints: where a cluster stands, and by chance whose it is. */
+    /** Another tool's state or output, which gives a cluster's nodes and sometimes its owner. */
     TOOL
 }

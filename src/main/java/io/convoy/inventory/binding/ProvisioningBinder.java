@@ -22,7 +22,7 @@ final class ProvisioningBinder {
 
     private static final Pattern KEY = Pattern.compile("(zoo\\.cfg/)?[A-Za-z0-9_-][A-Za-z0-9._>-]{0,249}");
 
-    /** A password in a JAAS line, or in a collection written as text, that is not a reference. */
+    /** Matches a literal password, as opposed to a reference, inside a JAAS line or a serialized collection. */
     private static final Pattern EMBEDDED_SECRET = Pattern.compile(
             "(?i)((password|secret)\"?\\s*+[=:]|\\buser_\\S{1,200}?\\s*+=)\\s*+[\"']?+(?!\\$\\{(env|file):)[^\\s\"']");
 
@@ -52,7 +52,7 @@ final class ProvisioningBinder {
                 flatten(key + ".", nested, kind, settings);
                 return;
             }
-            // The pointer of a malformed key would repeat it, and it may be a whole line such as "password=…".
+            // The JSON pointer of a malformed key would quote it, and the key may be a whole line such as "password=…".
             Place keyPlace = KEY.matcher(key).matches()
                     ? entry.key()
                     : mapping.place().child(entry.key().line(), entry.key().column(), "?");
@@ -106,7 +106,10 @@ final class ProvisioningBinder {
                 && !Provisioning.hasSecretReference(value);
     }
 
-    /** A properties file separates a list by commas; {@code cassandra.yaml} takes a list in JSON's notation. */
+    /**
+     * Formats a list or mapping as a setting's value: comma-separated for Kafka's properties files, and as JSON for
+     * {@code cassandra.yaml}.
+     */
     private static String collectionText(String key, Item item, Optional<Kind> kind) {
         if (!kind.equals(Optional.of(Kind.KAFKA))) {
             return ItemJson.of(item);

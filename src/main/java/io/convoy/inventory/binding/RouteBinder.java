@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads how Convoy gets to Cassandra's nodes, and to JMX: encryption in the keys that Kafka has for it, and translated addresses. */
+/**
+ * Binds the TLS settings for CQL and JMX connections, which use the same keys as Kafka's, and the address translation
+ * for Cassandra nodes.
+ */
 final class RouteBinder {
 
     static final String TRANSLATION = "addressTranslation";
@@ -37,7 +40,7 @@ final class RouteBinder {
                 .orElseGet(() -> new Route(tls, Map.of()));
     }
 
-    /** Empty where connections are not encrypted, and where something is wrong. */
+    /** Returns the TLS settings; empty if connections are not encrypted or the protocol is invalid. */
     Optional<Tls> tls(Fields fields) {
         Optional<Protocol> protocol = fields.optional(PROTOCOL, RouteBinder::protocol);
         if (protocol.filter(Protocol::encrypts).isPresent()) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Says what a file seems to be that is no inventory, and what to do with it. */
+/** Guesses the type of a file that cannot be imported, and advises the operator what to import instead. */
 final class Seeming {
 
     private static final Map<String, String> BYTES = bytes();
@@ -69,7 +69,7 @@ final class Seeming {
         return texts;
     }
 
-    /** Of bytes that are no text. */
+    /** Returns a hint for a binary file; empty if the file appears to be text. */
     static Optional<String> ofBytes(byte[] file) {
         String head = SourceText.head(file);
         return BYTES.entrySet().stream()
@@ -86,7 +86,7 @@ final class Seeming {
         return controls * 100 > head.length();
     }
 
-    /** Of a text; empty where it is like nothing that is known. */
+    /** Returns a hint for a text file; empty if it matches no known pattern. */
     static Optional<String> ofText(String text) {
         String head = text.substring(0, Math.min(text.length(), LOOKED_AT));
         return TEXTS.entrySet().stream()

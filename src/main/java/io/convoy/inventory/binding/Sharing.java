@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which Kafka clusters of a file say that they share one ZooKeeper. Moving a ZooKeeper that others live in unnoticed
- * breaks them: so both sides must say it, where both are in the file, and each needs a path of its own.
+ * Validates the {@code metadata.sharedWith} declarations of the Kafka clusters in one file.
+ *
+ * <p>Migrating a ZooKeeper ensemble breaks any other cluster that uses it unnoticed. If two sharing clusters are both
+ * in the file, each must therefore list the other, and each needs its own chroot.
  */
 public final class Sharing {
 
@@ -35,7 +37,7 @@ public final class Sharing {
         chroots.put(cluster, path);
     }
 
-    /** Compares both sides, once all clusters are read. */
+    /** Cross-checks the declarations. Call this after all clusters have been bound. */
     void check(Map<ClusterName, Kind> clusters, Problems problems) {
         for (Claim claim : claims) {
             if (claim.cluster().equals(claim.other())) {
@@ -48,7 +50,10 @@ public final class Sharing {
         }
     }
 
-    /** A cluster that is not in the file may live in the ZooKeeper all the same: somebody else's, or one that stays. */
+    /**
+     * Reports a name that is not in the file only if it looks like a typo. A cluster outside the file may well share
+     * the ensemble, for example another team's or one that is not migrated.
+     */
     private static void checkSlip(Claim claim, Map<ClusterName, Kind> clusters, Problems problems) {
         String written = claim.other().value();
         NearestWord.to(
@@ -56,7 +61,7 @@ public final class Sharing {
                         clusters.keySet().stream().map(ClusterName::value).toList())
                 .filter(near -> NearestWord.distance(written, near) <= MOST_SLIPS)
                 .ifPresent(near -> problems.add(
-                        claim.place(), "'" + written + "' is no cluster of this file: did you mean '" + near + "'?"));
+                        claim.place(), "'" + written + "' is not a cluster in this file: did you mean '" + near + "'?"));
     }
 
     private void checkOther(Claim claim, Kind kind, Problems problems) {

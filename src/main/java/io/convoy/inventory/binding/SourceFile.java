@@ -1,12 +1,16 @@
 package io.convoy.inventory.binding;
 
-/** A file as somebody has handed it in. */
+/** An uploaded file to be imported. */
 public final class SourceFile {
 
     private final String name;
     private final byte[] content;
 
-    /** @param name for messages; what the file is, its content decides */
+    /**
+     * Creates a source file with a copy of the content.
+     *
+     * @param name the name to show in messages; the format is detected from the content
+     */
     public SourceFile(String name, byte[] content) {
         this.name = name;
         this.content = content.clone();
@@ -16,7 +20,7 @@ public final class SourceFile {
         return name;
     }
 
-    /** Nobody else has it. */
+    /** Returns the content without copying it again. Callers must not modify it. */
     public byte[] content() {
         return content;
     }

@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds out what each file is by what is in it, and has it read into the one tree. */
+/** Detects the format of each file from its content, and reads all files into one inventory tree. */
 final class SourceReader {
 
-    /** Tools nest deeper than people. */
+    /** The maximum nesting depth for tool output, which nests deeper than hand-written files. */
     private static final int DEEPEST_OF_TOOLS = 100;
 
     private static final Pattern OWN = Pattern.compile("(?i)[\"']?apiVersion[\"']?\\s*:\\s*[\"']?convoy/");
     private static final Pattern OWN_KEYS = Pattern.compile("(?im)^(fleet|clusters)\\s*:");
     private static final Pattern OTHER_KINDS =
             Pattern.compile("(?m)^[ \\t\"'{,]*kind[\"']?\\s*:\\s*[\"']?(Program|Mapping|ChangePlan)\\b");
-    /** YAML may begin with a brace as well, but not with a quoted key by habit. */
+    /** Matches the start of a JSON object. YAML may also begin with a brace, but rarely with a quoted key. */
     private static final Pattern JSON = Pattern.compile("\\s*\\{\\s*[\"}]");
 
     private static final Pattern DOCUMENT = Pattern.compile("---|\\{|\\[|- |[\\w.\"'/-]{1,200}\\s*:(\\s|$)");
@@ -57,14 +57,17 @@ final class SourceReader {
         return gathering.document(fleet);
     }
 
-    /** What says something of hosts comes before what lists them. */
+    /**
+     * Returns the files with Ansible variable files first, because the variables must be known before the hosts are
+     * read.
+     */
     private List<SourceFile> inOrder() {
         return sources.files().stream()
                 .sorted(Comparator.comparing(file -> !Tools.isAboutHosts(SourceText.head(file.content()))))
                 .toList();
     }
 
-    /** The tree of a file that is in Convoy's own form. */
+    /** Parses a file in Convoy's native format; returns empty if the file has another format. */
     private Optional<Item> own(SourceFile file) {
         problems.reading(sources.files().size() == 1 ? "" : file.name());
         Optional<ImportFormat> format = sources.format();
@@ -159,7 +162,9 @@ final class SourceReader {
         return EnumSet.noneOf(ImportFormat.class);
     }
 
-    /** By its first line that says anything. */
+    /**
+     * Returns whether the text looks like YAML or JSON, judging by its first line that is neither blank nor a comment.
+     */
     private static boolean isDocument(String text) {
         return text.lines()
                 .map(String::strip)
@@ -170,7 +175,10 @@ final class SourceReader {
                 .isPresent();
     }
 
-    /** Empty where it is a table after all, whose title looked like a key. */
+    /**
+     * Parses the text as JSON or YAML. Returns empty if it turns out to be something else, such as a table whose title
+     * looked like a key.
+     */
     private Optional<List<Item>> documents(String text) {
         String start = text.stripLeading();
         if (start.startsWith("{") || start.startsWith("[")) {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one import reads.
+ * The input of one import.
  *
- * @param files that tell of the same clusters, or of several
- * @param format of all of them; where nobody has said, each one's content decides
- * @param mapping how to read what is not Convoy's own
+ * @param files the files, which may describe the same clusters or different ones
+ * @param format the format of all files; if empty, each file's format is detected from its content
+ * @param mapping the mapping file that describes how to interpret files in external formats
  */
 public record Sources(List<SourceFile> files, Optional<ImportFormat> format, Optional<SourceFile> mapping) {
 
@@ -17,7 +17,7 @@ public record Sources(List<SourceFile> files, Optional<ImportFormat> format, Opt
         files = List.copyOf(files);
     }
 
-    /** The one file, of a form that is known. */
+    /** Returns the input for a single file of a known format. */
     public static Sources of(byte[] file, ImportFormat format) {
         return new Sources(List.of(new SourceFile("", file)), Optional.of(format), Optional.empty());
     }

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what shall become of a cluster. */
+/** Binds the {@code target} section of a cluster, which describes its migration. */
 final class TargetBinder {
 
     private static final List<String> KEYS = List.of(
@@ -57,7 +57,7 @@ final class TargetBinder {
     private static final Pattern WAIVED_NAME = Pattern.compile("(client|group|table|transactions):.+");
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
-    /** Brokers tell who has asked them something for about as long. */
+    /** The minimum for {@code clientsQuiet}. Brokers report a client for about this long after its last request. */
     private static final Duration SHORTEST_QUIET = Duration.ofSeconds(10);
 
     private final Problems problems;
@@ -98,14 +98,17 @@ final class TargetBinder {
         });
     }
 
-    /** For Kafka there are several, and Convoy proposes one where none is named. */
+    /** Binds the strategy. It is optional for Kafka, where Convoy proposes one of several strategies. */
     private static Optional<String> strategy(Fields target, Optional<Kind> kind) {
         return kind.equals(Optional.of(Kind.KAFKA)) && !target.has("strategy")
                 ? Optional.of(Target.PROPOSED_KAFKA)
                 : target.required("strategy", text -> strategy(text, kind));
     }
 
-    /** Nodes of a Cassandra cluster are all reached alike, so only Kubernetes can be another one. */
+    /**
+     * Binds {@code target.access}. All nodes of a Cassandra cluster are reached in the same way, so a Cassandra target
+     * may have its own access only if it names a Kubernetes cluster.
+     */
     private Optional<Access> access(Item item, Optional<Kind> kind) {
         Optional<Access> access = new AccessBinder(problems).bind(item, kind);
         if (kind.isPresent()

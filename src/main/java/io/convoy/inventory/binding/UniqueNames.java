@@ -6,10 +6,13 @@ import io.convoy.inventory.model.Node;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The datacenters, nodes and addresses met so far in one cluster; each may be there once. */
+/** Checks that the datacenter names, node names and addresses within one cluster are unique. */
 final class UniqueNames {
 
-    /** More than any cluster has, and few enough to be written down one by one. */
+    /**
+     * The maximum number of nodes in a cluster and its target. It exceeds any real cluster, yet is small enough to list
+     * every node.
+     */
     private static final int MOST_NODES = 20_000;
 
     private final Problems problems;
@@ -20,7 +23,10 @@ final class UniqueNames {
         this.problems = problems;
     }
 
-    /** Whether there may be so many nodes more; they are counted before any of them is named. */
+    /**
+     * Adds to the node count and returns whether it is still within the limit. Call this before generating the nodes'
+     * names.
+     */
     boolean admits(long more, Place place) {
         nodes += more;
         if (nodes > MOST_NODES) {

@@ -1,4 +1,7 @@
-/** The tree becomes clusters, and what is wrong becomes a list of problems. Its door is {@link InventoryReader}. */
+/**
+ * Binds parsed inventory files to the cluster model and collects their problems. The entry point is {@link
+ * InventoryReader}.
+ */
 @NullMarked
 package io.convoy.inventory.binding;
 

@@ -6,13 +6,13 @@ import java.net.UnknownHostException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Addresses with the same first bits, written {@code 10.2.0.0/16}; without a slash, the one address. */
+/** An IP address range in CIDR notation, such as {@code 10.2.0.0/16}. Without a slash, it is a single address. */
 public record AddressRange(InetAddress first, int bits) {
 
     public static AddressRange parse(String text) {
         int slash = text.indexOf('/');
         String address = slash < 0 ? text : text.substring(0, slash);
-        // A name would be looked up, and mean another address tomorrow.
+        // Reject host names, because DNS could resolve them to a different address later.
         if (!address.matches("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not an address range: write 10.2.0.0/16");
         }
@@ -40,9 +40,13 @@ public record AddressRange(InetAddress first, int bits) {
         return (address[bit / Byte.SIZE] & (0x80 >> (bit % Byte.SIZE))) != 0;
     }
 
-    /** Whether no server of anybody's stands there, but perhaps the service that tells a cloud's machine its credentials. */
+    /**
+     * Returns whether the address cannot belong to a cluster node but may be a cloud's instance metadata service, which
+     * hands out the machine's credentials.
+     */
     public static boolean isPrivileged(InetAddress address) {
-        // Most clouds have it at a link-local address; these are AWS's over IPv6, Azure's, Alibaba's and Oracle's.
+        // Most clouds use a link-local address. The exceptions listed here are AWS over IPv6, Azure, Alibaba and
+        // Oracle.
         return address.isLinkLocalAddress()
                 || address.isAnyLocalAddress()
                 || address.isMulticastAddress()

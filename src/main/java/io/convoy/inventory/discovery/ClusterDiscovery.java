@@ -4,21 +4,21 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import java.util.List;
 
-/** Reads a running cluster into the inventory's form. One for each kind of cluster that can be asked. */
+/** Describes a running cluster as an inventory entry. There is one implementation for each kind of cluster. */
 public interface ClusterDiscovery {
 
-    /** The scheme of the addresses that it knows, for example {@code cassandra}. */
+    /** Returns the address scheme that this implementation handles, for example {@code cassandra}. */
     String scheme();
 
     /**
-     * The cluster that answers at an address, without a target: where it shall go, a live cluster does not know.
+     * Connects to a cluster and describes it. The result has no migration target.
      *
-     * @param way one address, and how Convoy is let in there; kept in the answer
-     * @throws io.convoy.base.Refusal where nothing answers, or nobody is let in
+     * @param access one contact point and the login settings, which are copied into the result
+     * @throws io.convoy.base.Refusal if the cluster is unreachable or rejects the login
      */
     Cluster discover(Access way);
 
-    /** What will keep Convoy from moving a cluster that it has just discovered, each as whole sentences. */
+    /** Returns the obstacles to migrating a newly discovered cluster, each in complete sentences. */
     default List<String> warnings(Cluster discovered) {
         return List.of();
     }

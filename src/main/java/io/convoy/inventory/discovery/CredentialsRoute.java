@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Where credentials may go. Whoever names an address could own it, and would be told the credentials.
+ * Decides to which hosts Convoy may send credentials. A caller who names an address may control it, and would then
+ * receive the credentials.
  *
- * <p>The ranges of {@code convoy.secrets.addresses} hold for every cluster. Where there are none, the inventory's clusters get their
- * credentials wherever they are, and a discovery sends some only into the private network, and never those of a known cluster to
- * another address.
+ * <p>The ranges in {@code convoy.secrets.addresses} apply to every cluster. If none are configured, clusters in the
+ * inventory get their credentials at any address. A discovery then sends credentials only to private networks, and
+ * never sends a known cluster's credentials to a host outside that cluster.
  */
 public record CredentialsRoute(List<AddressRange> ranges) {
 
@@ -43,14 +44,17 @@ public record CredentialsRoute(List<AddressRange> ranges) {
                         .toList());
     }
 
-    /** Why a cluster of the inventory gets no credentials at an address. */
+    /** Returns why credentials may not be sent to a host of a cluster in the inventory; empty if they may. */
     public Optional<String> objection(String host) {
         return ranges.isEmpty() || isWithin(ranges, host)
                 ? Optional.empty()
                 : Optional.of("Credentials are not sent to " + host + REMEDY);
     }
 
-    /** Why credentials are not sent to an address that the same caller has named. */
+    /**
+     * Returns why credentials may not be sent to an address that a discovery request names along with them; empty if
+     * they may.
+     */
     Optional<String> objection(Endpoint address, SecretReference credentials, List<Cluster> known) {
         List<Cluster> owners = known.stream()
                 .filter(cluster ->
@@ -61,17 +65,23 @@ public record CredentialsRoute(List<AddressRange> ranges) {
                 : objectionToFurther(address.host());
     }
 
-    /** Why credentials that no cluster has yet are not sent to a host. */
+    /**
+     * Returns why credentials may not be sent to a host, allowing the private networks if no ranges are configured.
+     * This applies to credentials that no cluster uses yet, or whose cluster includes the host.
+     */
     private Optional<String> objectionToNew(String host) {
         return new CredentialsRoute(ranges.isEmpty() ? PRIVATE : ranges).objection(host);
     }
 
-    /** Why credentials are not sent to a host that no administrator has named for them. */
+    /**
+     * Returns why credentials may not be sent to an additional host; empty only if the host is within a range that an
+     * administrator has configured.
+     */
     Optional<String> objectionToFurther(String host) {
         return ranges.isEmpty() ? Optional.of("These credentials are not sent to " + host + REMEDY) : objection(host);
     }
 
-    /** Whether the host leads to a cloud's metadata service, or its like. */
+    /** Returns whether the host resolves to a cloud's instance metadata service or a similar special address. */
     static boolean isOfCloud(String host) {
         try {
             return Arrays.stream(InetAddress.getAllByName(host)).anyMatch(AddressRange::isPrivileged);

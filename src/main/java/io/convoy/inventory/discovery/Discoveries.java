@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds out what a running cluster is, by an address such as {@code cassandra://10.2.0.1:9042}. */
+/** Discovers a running cluster from an address such as {@code cassandra://10.2.0.1:9042}. */
 @ApplicationScoped
 public class Discoveries {
 
@@ -37,17 +37,19 @@ public class Discoveries {
         this.inventory = inventory;
     }
 
-    /** With a mistake in the ranges Convoy does not start, instead of sending credentials anywhere. */
+    /**
+     * Fails the startup if the configured address ranges are invalid, rather than risk sending credentials to any host.
+     */
     void check(@Observes StartupEvent start) {
         CredentialsRoute.configured();
     }
 
     /**
-     * A fleet of the one cluster, named as the cluster, or of all that a platform has; stores nothing.
+     * Discovers one cluster, as a fleet with the cluster's name, or all clusters of a platform. Nothing is stored.
      *
-     * @param address of one node, or the name of a platform such as {@code kubernetes}
-     * @param way how Convoy is let in, in the keys that an inventory has under {@code access}
-     * @throws Refusal for an address that nobody understands, and where nothing answers
+     * @param address the address of one node, or the name of a platform such as {@code kubernetes}
+     * @param accessSettings the login settings, with the keys of the inventory's {@code access} section
+     * @throws Refusal if the address is invalid or unreachable
      */
     public Fleet discover(String address, Map<String, String> way) {
         return platforms.stream()
@@ -57,7 +59,7 @@ public class Discoveries {
                 .orElseGet(() -> discoverCluster(address, way));
     }
 
-    /** The warnings about a fleet that {@link #discover} has read at this address. */
+    /** Returns the warnings about a fleet that {@link #discoverFleet} has read from this address. */
     public List<String> warnings(String address, Fleet discovered) {
         return known.stream()
                 .filter(discovery -> address.startsWith(discovery.scheme() + SEPARATOR))

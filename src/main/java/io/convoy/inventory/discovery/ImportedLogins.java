@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Keeps people who may import, and are no administrators, from having a login sent to an address of their own: Convoy logs in wherever
- * the inventory says.
+ * Prevents a user who may import, but is not an administrator, from redirecting credentials to a host of their own.
+ * Convoy logs in at any address that the inventory names.
  */
 @ApplicationScoped
 public class ImportedLogins {
@@ -27,9 +27,11 @@ public class ImportedLogins {
     }
 
     /**
-     * Refuses a file that has a new way for a login, unless it leads into the ranges that an administrator has named.
+     * Rejects an import that would send a login to a new host, unless the host is within the ranges that an
+     * administrator has configured.
      *
-     * @param approved whether a plan of a cluster was ever approved: Convoy then logs in there as its own superuser, too
+     * @param wasApproved tests whether a plan for a cluster was ever approved, in which case Convoy also logs in there
+     *     as its own superuser
      */
     public void check(Fleet imported, Predicate<ClusterName> approved) {
         check(imported, inventory.all(), CredentialsRoute.configured(), approved)

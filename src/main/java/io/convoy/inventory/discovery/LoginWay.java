@@ -14,18 +14,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A login, and a host to which an entry of the inventory would have it sent.
+ * A login and a host to which an inventory entry would make Convoy send it.
  *
- * @param login its reference; or a word for one that the inventory does not name
+ * @param login the secret reference, or a synthetic name for a login that the inventory does not list
  */
 record LoginWay(String login, String host) {
 
-    /** With the cluster's name: an address that one cluster has brought is not agreed for another, approved one. */
+    /**
+     * The prefix for Convoy's own superuser. The cluster's name follows, so that an address accepted for one cluster is
+     * not thereby accepted for another, approved one.
+     */
     private static final String SUPERUSER = "superuser of ";
 
     private static final String KUBERNETES = "kept in ";
 
-    /** Convoy tries every address that it knows of a cluster, and its new nodes get the logins of the old ones. */
+    /**
+     * Returns every pair of login and host for a cluster. Convoy tries all known addresses of a cluster, and the new
+     * nodes get the same logins as the old ones.
+     */
     static Stream<LoginWay> of(Cluster cluster) {
         List<Access> accesses = Stream.concat(
                         cluster.access().stream(), cluster.target().flatMap(Target::access).stream())

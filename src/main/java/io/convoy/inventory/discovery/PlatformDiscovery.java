@@ -3,17 +3,19 @@ package io.convoy.inventory.discovery;
 import io.convoy.inventory.model.Fleet;
 import java.util.Map;
 
-/** Reads all clusters that a platform runs into the inventory's form. One for each platform that can be asked. */
+/**
+ * Describes all clusters that run on a platform as inventory entries. There is one implementation for each platform.
+ */
 public interface PlatformDiscovery {
 
-    /** What people say in place of an address, for example {@code kubernetes}. */
+    /** Returns the name that the operator gives instead of an address, for example {@code kubernetes}. */
     String name();
 
     /**
-     * The clusters that were found there, without targets.
+     * Returns the clusters found on the platform, without migration targets.
      *
-     * @param way how Convoy is let in
-     * @throws io.convoy.base.Refusal where nothing answers, nobody is let in, or there is no cluster
+     * @param accessSettings the settings for connecting to the platform
+     * @throws io.convoy.base.Refusal if the platform is unreachable, rejects the login or has no cluster
      */
     Fleet discover(Map<String, String> way);
 }

@@ -1,5 +1,6 @@
 /**
- * Reads running clusters into inventory files. Its doors are {@link CredentialsRoute} and {@link ClusterDiscovery}.
+ * Describes running clusters as inventory entries. The entry points are {@link CredentialsPolicy} and {@link
+ * ClusterDiscovery}.
  */
 @NullMarked
 package io.convoy.inventory.discovery;

@@ -30,7 +30,7 @@ public record ClusterDocument(String json) {
         return Digest.of(json);
     }
 
-    /** The cluster again. */
+    /** Parses the document back into a cluster. */
     public Cluster cluster() {
         Problems problems = new Problems();
         try {

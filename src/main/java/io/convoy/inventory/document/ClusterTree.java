@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A cluster as keys and values in the YAML form, with everything said that it inherited, always in the same order. */
+/**
+ * Converts a cluster to nested maps with the structure of the inventory's YAML format. Inherited defaults are written
+ * out, and keys always have the same order.
+ */
 final class ClusterTree {
 
     private ClusterTree() {}

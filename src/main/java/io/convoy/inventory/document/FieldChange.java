@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One fact of a cluster that differs between two versions of it.
+ * One field of a cluster that differs between two versions of the cluster.
  *
- * @param fact where, for example {@code version} or {@code datacenters.dc_old.racks.us-east-1a.nodes}
- * @param before empty when it is new
- * @param after empty when it is gone
+ * @param fact the path of the field, for example {@code version} or {@code datacenters.dc_old.racks.us-east-1a.nodes}
+ * @param before the old value; empty if the field was added
+ * @param after the new value; empty if the field was removed
  */
 public record FieldChange(String fact, Optional<String> before, Optional<String> after) {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** All facts that differ, in the order of the YAML form. */
+    /** Returns all fields that differ, in the order of the YAML format. */
     public static List<FieldChange> between(ClusterDocument before, ClusterDocument after) {
         Optional<JsonNode> treeBefore = tree(before);
         if (treeBefore.isEmpty()) {
@@ -42,7 +42,10 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
         return fact + ": " + before.orElse("(nothing)") + " → " + after.orElse("(nothing)");
     }
 
-    /** What a value consists of: the keys of a mapping, the names of a list of named things; empty for anything else. */
+    /**
+     * Returns the children of a node by name: the members of an object, or the elements of an array whose elements have
+     * unique names. Returns empty for any other node.
+     */
     private static Optional<Map<String, JsonNode>> parts(JsonNode node) {
         if (node.isObject()) {
             return JsonChange.members(node);
@@ -63,7 +66,7 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
         return Optional.of(node.isValueNode() ? node.asText() : node.toString());
     }
 
-    /** Empty for a stored document that was damaged. */
+    /** Parses a document; returns empty if the stored document is corrupt. */
     private static Optional<JsonNode> tree(ClusterDocument document) {
         try {
             return Optional.of(JSON.readTree(document.json())).filter(JsonNode::isObject);

@@ -20,7 +20,10 @@ public final class InventoryExport {
 
     private InventoryExport() {}
 
-    /** Cluster by cluster: what YAML is written from is many times larger than the text. */
+    /**
+     * Writes the fleet as YAML, one cluster at a time, because the YAML library's node tree is many times larger than
+     * the text.
+     */
     public static String yaml(Fleet fleet) {
         List<Cluster> clusters = fleet.clusters();
         int first = Math.min(1, clusters.size());

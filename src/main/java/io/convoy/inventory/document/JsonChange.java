@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One place where two JSON trees differ.
+ * One difference between two JSON trees.
  *
- * @param path the names that lead there from the root
- * @param before a missing node where it is new
- * @param after a missing node where it is gone
+ * @param path the names that lead from the root to the differing node
+ * @param before the old node; a missing node if it was added
+ * @param after the new node; a missing node if it was removed
  */
 public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
 
-    /** What a node consists of, by name; empty for one that is compared as a whole. */
+    /** Extracts a node's children by name. An empty result means that the node is compared as a whole. */
     public interface Parts {
         Optional<Map<String, JsonNode>> of(JsonNode node);
     }
@@ -30,12 +30,12 @@ public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
         path = List.copyOf(path);
     }
 
-    /** All places, in the order of the trees. */
+    /** Returns all differences between the trees, in document order. */
     public static List<JsonChange> between(JsonNode before, JsonNode after, Parts parts) {
         return new JsonChange(List.of(), before, after).split(parts).toList();
     }
 
-    /** The members of an object; anything else is compared as a whole. */
+    /** Returns the members of an object; empty for any other node, which is then compared as a whole. */
     public static Optional<Map<String, JsonNode>> members(JsonNode node) {
         return node.isObject()
                 ? Optional.of(node.properties().stream()
@@ -44,7 +44,10 @@ public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
                 : Optional.empty();
     }
 
-    /** Parts that are alike in another order cannot be split further. */
+    /**
+     * Splits this change into the changes of its children. If the children differ only in their order, the change is
+     * reported as a whole.
+     */
     private Stream<JsonChange> split(Parts parts) {
         if (before.equals(after)) {
             return Stream.empty();

@@ -1,5 +1,6 @@
 /**
- * Clusters become files and canonical documents again. Its doors are {@link ClusterDocument} and {@link FieldChange}.
+ * Serializes clusters to inventory files and canonical JSON documents. The entry points are {@link ClusterDocument} and
+ * {@link FieldChange}.
  */
 @NullMarked
 package io.convoy.inventory.document;

@@ -31,17 +31,17 @@ public enum ImportFormat {
         this.description = description;
     }
 
-    /** For people, as in {@code an Ansible inventory}. */
+    /** Returns the name of the format in messages, such as {@code an Ansible inventory}. */
     public String description() {
         return description;
     }
 
-    /** As the API's {@code format} parameter spells it. */
+    /** Returns the value that selects this format in the API's {@code format} parameter. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads the API's {@code format} parameter; refuses what is not read with a list of what is. */
+    /** Parses the API's {@code format} parameter. An unknown value is rejected with a list of the supported formats. */
     public static ImportFormat fromQuery(String text) {
         String known = Arrays.stream(values()).map(ImportFormat::word).collect(Collectors.joining(", "));
         return Arrays.stream(values())

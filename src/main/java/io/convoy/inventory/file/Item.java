@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A part of a file as it was written, before it means anything: the one tree that all formats are read into. */
+/**
+ * A node of the syntax tree into which all file formats are parsed, before it is bound to the model. Each node knows
+ * its location in the file.
+ */
 public sealed interface Item {
 
     Place place();
 
-    /** What it is called when something else was expected. */
+    /** Returns the name of the node's type for error messages, such as "a list". */
     String description();
 
     /**
-     * Keys and values.
+     * A mapping from keys to values.
      *
-     * @param columns what a table calls the keys; empty for files with keys of their own
+     * @param columns the table column that each key came from, for error messages; empty if the file is not a table
      */
     record Mapping(Place place, Map<String, Entry> entries, Map<String, String> columns) implements Item {
 
@@ -26,7 +29,7 @@ public sealed interface Item {
             columns = Map.copyOf(columns);
         }
 
-        /** The value of a key; empty as well when nothing is written behind the key. */
+        /** Returns the value of a key; empty if the key is absent or its value is null. */
         public Optional<Item> value(String key) {
             Entry entry = entries.get(key);
             return entry == null || entry.value().isNothing() ? Optional.empty() : Optional.of(entry.value());
@@ -38,10 +41,10 @@ public sealed interface Item {
         }
     }
 
-    /** A value and where its key stands. */
+    /** The value of a mapping entry, with the location of its key. */
     record Entry(Place key, Item value) {}
 
-    /** Values in a row. */
+    /** A list of values. */
     record Sequence(Place place, List<Item> items) implements Item {
 
         public Sequence {
@@ -54,7 +57,7 @@ public sealed interface Item {
         }
     }
 
-    /** A text, a number or a truth value, kept as it is spelled so that version 4.10 is not 4.1. */
+    /** A string, number or boolean. It keeps its original spelling, so that version 4.10 does not become 4.1. */
     record Scalar(Place place, String text) implements Item {
 
         @Override
@@ -63,7 +66,7 @@ public sealed interface Item {
         }
     }
 
-    /** An empty value, or null. */
+    /** An empty or null value. */
     record Nothing(Place place) implements Item {
 
         @Override

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Writes a part of a file as one line of JSON. Every single value becomes a string, so that it keeps its spelling. */
+/** Writes a parsed item as one line of JSON. Every scalar becomes a string, so that it keeps its spelling. */
 public final class ItemJson {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

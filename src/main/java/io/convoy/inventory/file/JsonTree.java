@@ -65,7 +65,7 @@ public final class JsonTree {
         return location == null ? problems.root(1, 1) : problems.root(location.getLineNr(), location.getColumnNr());
     }
 
-    /** The parser's own words, but not the text that it stumbled over, which may be a secret. */
+    /** Describes a syntax error with the parser's message, but omits the offending text, which may be a secret. */
     private static String explanationOf(JsonProcessingException e) {
         String words = e.getOriginalMessage();
         if (words.startsWith("Unrecognized token")) {

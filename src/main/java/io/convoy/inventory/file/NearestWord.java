@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds what somebody probably meant to write. */
+/** Finds the known word that a misspelled input most likely stands for. */
 public final class NearestWord {
 
     private NearestWord() {}
 
-    /** The known word with the fewest slips of the keyboard between; empty when even that is another word. */
+    /** Returns the candidate with the smallest edit distance to the input; empty if even that one is too different. */
     public static Optional<String> to(String written, Collection<String> known) {
         if (written.length() > 64) {
             return Optional.empty();
@@ -21,7 +21,10 @@ public final class NearestWord {
                 .filter(word -> distance(written, word) <= Math.max(2, word.length() / 2));
     }
 
-    /** Letters to insert, drop, replace or swap with their neighbour (optimal string alignment), upper case being the same. */
+    /**
+     * Returns the number of insertions, deletions, substitutions and adjacent swaps between two words (optimal string
+     * alignment distance), ignoring case.
+     */
     public static int distance(String first, String second) {
         String a = first.toLowerCase(Locale.ROOT);
         String b = second.toLowerCase(Locale.ROOT);

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What is no mistake and yet worth a word: people shall see what was made of their files. Each word is said once. */
+/**
+ * Collects informational notes that show the operator how the files of an import were interpreted. Duplicate notes are
+ * dropped.
+ */
 public final class Notes {
 
     private static final int MOST = 200;
@@ -17,7 +20,7 @@ public final class Notes {
     private final Map<String, Place> left = new LinkedHashMap<>();
     private final Map<String, Place> questions = new LinkedHashMap<>();
 
-    /** What a file was taken for. */
+    /** Notes the format that was detected for a file. */
     public void recognised(Place place, String what) {
         recognised.add(ofFile(place, what));
     }
@@ -26,17 +29,17 @@ public final class Notes {
         understood.add(ofFile(place, what));
     }
 
-    /** Something that a file does not say in so many words. */
+    /** Notes a value that was inferred rather than stated in the file. */
     public void guessed(Place place, String what) {
         add(guessed, place, what);
     }
 
-    /** Something that is not taken over. */
+    /** Notes content that was not imported. */
     public void left(Place place, String what) {
         add(left, place, what);
     }
 
-    /** Something that only people know. */
+    /** Notes missing information that only the operator can supply. */
     public void question(Place place, String what) {
         add(questions, place, what);
     }
@@ -56,12 +59,12 @@ public final class Notes {
         }
     }
 
-    /** As in {@code hosts.csv: a table}. */
+    /** Prefixes the text with the file's name, if it has one, as in {@code hosts.csv: a table}. */
     private static String ofFile(Place place, String what) {
         return place.file().isEmpty() ? what : place.file() + ": " + what;
     }
 
-    /** As in {@code line 4: this row is a total}. */
+    /** Prefixes each note with its location, as in {@code line 4: this row is a total}. */
     private static List<String> placed(Map<String, Place> notes) {
         return notes.entrySet().stream()
                 .map(one -> one.getValue().spot() + ": " + one.getKey())

@@ -4,7 +4,7 @@ import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Quoted;
 
-/** Whole numbers as people write them into files. */
+/** Parses and validates the integers of an inventory file. */
 public final class Numbers {
 
     private Numbers() {}

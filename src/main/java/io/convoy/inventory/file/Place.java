@@ -4,9 +4,10 @@ import io.convoy.base.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in a file something stands; the JSON pointer is spelled out only when somebody asks.
+ * A location in an imported file. Its JSON pointer is built only on demand.
  *
- * @param token the last word of the pointer; of a root, the file's name, or nothing where there is one file only
+ * @param token the last segment of the JSON pointer; for a root, the file's name, which is empty if the import has only
+ *     one file
  */
 public record Place(int line, int column, @Nullable Place parent, String token) {
 
@@ -18,12 +19,12 @@ public record Place(int line, int column, @Nullable Place parent, String token) 
         return new Place(childLine, childColumn, this, childToken);
     }
 
-    /** The same spot in the file under another name, for what has a name and no text of its own. */
+    /** Returns a child at the same line and column, for a value that has a name but no text of its own in the file. */
     public Place child(String childToken) {
         return child(line, column, childToken);
     }
 
-    /** The name of its file; empty where there is one only. */
+    /** Returns the name of the file; empty if the import has only one file. */
     public String file() {
         Place place = this;
         while (place.parent != null) {
@@ -32,7 +33,7 @@ public record Place(int line, int column, @Nullable Place parent, String token) 
         return place.token;
     }
 
-    /** For messages: {@code line 4}, or {@code line 4 of hosts.csv}. */
+    /** Describes the location for messages, as {@code line 4} or {@code line 4 of hosts.csv}. */
     public String spot() {
         String file = file();
         return "line " + line + (file.isEmpty() ? "" : " of " + file);

@@ -11,20 +11,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Everything that is wrong with one file, gathered so that its author can mend all of it at once. */
+/**
+ * Collects all problems of an import, so that the author can fix them in one pass. It also holds the import's notes and
+ * enforces its memory budget.
+ */
 public final class Problems {
 
-    /** Nobody mends more in one go, and an answer has to end. */
+    /** The maximum number of problems that are listed, which bounds the size of the response. */
     static final int MOST_LISTED = 1000;
 
     private static final Comparator<Problem> IN_ORDER_OF_THE_FILE =
             Comparator.comparingInt(Problem::line).thenComparingInt(Problem::column);
 
-    /** A wrong default is met again in every cluster that inherits it: it is one problem. */
+    /** The problems to report. This is a set, because an invalid default recurs in every cluster that inherits it. */
     private final Set<Problem> listed = new LinkedHashSet<>();
 
     private final Notes notes = new Notes();
-    /** Two fifths of the server's memory are for what one request has it read; it grows tenfold and more by that. */
+    /**
+     * The memory budget of one import: two fifths of the heap. A parsed file can take more than ten times its size on
+     * disk.
+     */
     private final long mostMemory = Runtime.getRuntime().maxMemory() / 5 * 2;
 
     private long memory;
@@ -39,12 +45,15 @@ public final class Problems {
         }
     }
 
-    /** What is no mistake and yet worth a word. */
+    /** Returns the informational notes of the import. */
     public Notes notes() {
         return notes;
     }
 
-    /** Counts about what a part takes in memory; refuses what would leave too little for everything else. */
+    /**
+     * Charges an estimated number of bytes to the import's memory budget, and rejects the import if the budget is
+     * exceeded.
+     */
     public void take(long bytes) {
         memory += bytes;
         if (memory > mostMemory) {
@@ -54,27 +63,33 @@ public final class Problems {
         }
     }
 
-    /** From now on the places are in this file. */
+    /** Sets the file to which locations created from now on belong. */
     public void reading(String name) {
         file = name;
     }
 
-    /** A place that nothing is around. */
+    /** Returns a location in the current file that has no parent. */
     public Place root(int line, int column) {
         return new Place(line, column, null, file);
     }
 
-    /** What helps with all of the problems together; it stands above them. */
+    /** Sets advice that applies to all problems. It is appended to the summary that precedes their list. */
     public void advise(String text) {
         advice = text;
     }
 
-    /** How many were added so far: whoever builds from parts compares it with the number before the parts. */
+    /**
+     * Returns the number of problems added so far. A caller can compare the counts before and after binding a section
+     * to see whether it is valid.
+     */
     public int count() {
         return count;
     }
 
-    /** The value, or a problem at the place when the value's own type refuses it. */
+    /**
+     * Returns the parser's result. If the parser throws {@link IllegalArgumentException}, records the message as a
+     * problem at the location and returns empty.
+     */
     public <T> Optional<T> attempt(Place place, Supplier<T> value) {
         try {
             return Optional.of(value.get());

@@ -3,13 +3,13 @@ package io.convoy.inventory.file;
 import java.util.List;
 
 /**
- * What was made of the files of an import, for people.
+ * Shows the operator how the files of an import were interpreted.
  *
- * @param recognisedAs what each file was taken for
- * @param understood what was found in it
- * @param guessed what it does not say in so many words, each with its line
- * @param left what was not taken over, each with its line
- * @param questions what no file says and people know
+ * @param recognisedAs the format detected for each file
+ * @param understood a summary of what was found in each file
+ * @param guessed the values that were inferred rather than stated, each with its line
+ * @param ignored the content that was not imported, each with its line
+ * @param questions the missing information that only the operator can supply
  */
 public record SourceReport(
         List<String> recognisedAs,

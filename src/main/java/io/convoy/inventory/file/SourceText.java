@@ -9,7 +9,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
-/** A file's bytes as text, without its byte order mark, not empty, not larger than allowed. */
+/** Decodes an imported file to text without its byte order mark, and rejects files that are empty or too large. */
 public final class SourceText {
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -17,12 +17,12 @@ public final class SourceText {
     private static final int LOOKED_AT = 4096;
     private static final int HEAD = 1 << 16;
 
-    /** Bytes for each byte of a file: it is held as it came and as text. */
+    /** The bytes of memory needed per byte of a file, which is held both raw and decoded. */
     private static final long IN_MEMORY = 2;
 
     private SourceText() {}
 
-    /** Refuses more bytes than allowed, before anything is done with them. */
+    /** Rejects an input that exceeds the size limit. Call this before any other processing. */
     public static void check(long bytes, ByteSize largest) {
         if (bytes > largest.bytes()) {
             throw Refusal.tooLarge("The inventory has " + bytes + " bytes, allowed are " + largest.bytes()
@@ -30,13 +30,16 @@ public final class SourceText {
         }
     }
 
-    /** How a file begins, one letter for each byte that is not zero: enough to find out what it is, in whatever encoding. */
+    /**
+     * Returns the start of a file with one character per non-zero byte. That is enough to detect the format in any
+     * supported encoding.
+     */
     public static String head(byte[] file) {
         String head = new String(file, 0, Math.min(file.length, HEAD), StandardCharsets.ISO_8859_1);
         return head.replace("\0", "");
     }
 
-    /** UTF-8, or refused. */
+    /** Decodes the file as UTF-8, and rejects it if it is not valid UTF-8. */
     public static String decode(byte[] file, Problems problems) {
         problems.take(IN_MEMORY * file.length);
         CharBuffer text = CharBuffer.allocate(file.length);
@@ -47,7 +50,10 @@ public final class SourceText {
                 endOf(text, problems), "The file is not UTF-8 from here on: save it in the encoding UTF-8");
     }
 
-    /** The encodings of spreadsheets and of the Windows shell as well; that it is not UTF-8 is noted. */
+    /**
+     * Decodes the file as UTF-8, UTF-16 or Windows-1252, which spreadsheets and the Windows shell produce. Any encoding
+     * other than UTF-8 is noted in the import report.
+     */
     public static String decodeAny(byte[] file, Problems problems) {
         problems.take(IN_MEMORY * file.length);
         if (beginsWith(file, 0xFF, 0xFE) || isWide(file, 1)) {
@@ -71,7 +77,9 @@ public final class SourceText {
         return file.length > 1 && (file[0] & 0xFF) == first && (file[1] & 0xFF) == second;
     }
 
-    /** Whether every second byte from here on is nearly always zero: a text of two bytes for each letter. */
+    /**
+     * Returns whether more than 70 % of every second byte, starting at the offset, are zero, as is typical of UTF-16.
+     */
     private static boolean isWide(byte[] file, int from) {
         int zeros = 0;
         int pairs = Math.min(file.length, LOOKED_AT) / 2;

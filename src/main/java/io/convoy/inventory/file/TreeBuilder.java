@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Grows the tree from what a parser meets, top to bottom; refuses depths without end and reports keys that come twice. */
+/** Builds the syntax tree from a parser's events. It rejects excessive nesting and reports duplicate keys. */
 final class TreeBuilder {
 
-    /** Bytes in memory, beside the texts: a value with its place, a key with its entry, a mapping or list. */
+    /**
+     * The estimated memory of a value with its location, excluding its text. The constants below estimate a key with
+     * its entry, a mapping or list, and a string's overhead.
+     */
     private static final int VALUE = 60;
 
     private static final int KEY = 100;
@@ -33,7 +36,7 @@ final class TreeBuilder {
         this.deepest = deepest;
     }
 
-    /** Whether the next scalar is a key. */
+    /** Returns whether the next scalar is a mapping key. */
     boolean expectsKey() {
         Branch branch = open.peek();
         return branch != null && branch.isMapping && branch.key == null;
@@ -51,7 +54,7 @@ final class TreeBuilder {
         add(new Item.Scalar(next(line, column), shared(text)));
     }
 
-    /** Files repeat their keys and many values: most of them are kept once. */
+    /** Deduplicates a string through a small cache, because files repeat their keys and many of their values. */
     private String shared(String text) {
         int place = text.hashCode() & (words.length - 1);
         String known = words[place];
@@ -84,12 +87,12 @@ final class TreeBuilder {
                         : new Item.Sequence(branch.place, branch.items));
     }
 
-    /** Puts a part that was written elsewhere here as well. */
+    /** Adds an existing item again at the current position, without copying it, as a YAML alias requires. */
     void again(Item item) {
         add(item);
     }
 
-    /** The part that has been finished last. */
+    /** Returns the item that was completed most recently. */
     Optional<Item> latest() {
         return Optional.ofNullable(latest);
     }
@@ -139,7 +142,7 @@ final class TreeBuilder {
         branch.key = null;
     }
 
-    /** A mapping or list whose end has not been met yet. */
+    /** A mapping or list whose end has not been parsed yet. */
     private static final class Branch {
 
         private final Place place;

@@ -16,8 +16,8 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /**
- * Reads YAML as other tools write it: several documents, foreign tags, anchors. An alias stands for the very part that it names, so that
- * nothing grows by it.
+ * Parses YAML as other tools write it, with several documents, custom tags and anchors. An alias shares the anchored
+ * item instead of copying it, so aliases cannot inflate the tree.
  */
 public final class YamlDocuments {
 
@@ -34,7 +34,7 @@ public final class YamlDocuments {
         this.tree = new TreeBuilder(problems, deepest);
     }
 
-    /** The documents that hold anything. */
+    /** Parses the text and returns its non-empty documents. */
     public static List<Item> read(String text, Problems problems, int deepest) {
         YamlDocuments reader = new YamlDocuments(problems, deepest);
         new YamlEvents(text, problems).forEach(reader::accept);

@@ -9,10 +9,16 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** What a parser of YAML meets, top to bottom; what is not YAML becomes a refusal that names the place. */
+/**
+ * The parser events of a YAML text, in document order. A syntax error becomes a {@code Refusal} that names its
+ * location.
+ */
 record YamlEvents(String text, Problems problems) {
 
-    /** The parser copies a value again for each buffer that it fills: small ones make a long value quadratic. */
+    /**
+     * The maximum size of the parser's buffer. The parser copies a value again each time it refills the buffer, so a
+     * small buffer makes long values take quadratic time.
+     */
     private static final int BUFFER = 1 << 18;
 
     private static final int USUAL_BUFFER = 1 << 10;
@@ -51,7 +57,10 @@ record YamlEvents(String text, Problems problems) {
                 .orElse(problems.root(1, 1));
     }
 
-    /** The parser's own words without its excerpt of the file, which may hold a secret. */
+    /**
+     * Describes a syntax error with the parser's message, but omits its excerpt of the file, which may contain a
+     * secret.
+     */
     private static String explanationOf(MarkedYamlEngineException e) {
         String context = e.getContext() == null ? "" : e.getContext() + ", ";
         return "This is not YAML: " + context + e.getProblem();

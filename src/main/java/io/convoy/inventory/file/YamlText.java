@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Writes keys and values as YAML that people like to read: what holds single values only goes on one line. */
+/** Writes nested maps as readable YAML. A mapping or list that contains only scalars goes on one line. */
 public final class YamlText {
 
     private static final int WIDTH = 160;
@@ -35,7 +35,7 @@ public final class YamlText {
                 .emitToString(new Serialize(settings).serializeOne(root).iterator());
     }
 
-    /** Chooses the style of everything below a node; answers how many levels that is. */
+    /** Chooses flow or block style for a node and its descendants, and returns the number of levels below the node. */
     private static int arrange(Node node) {
         int below = 0;
         if (node instanceof MappingNode mapping) {

@@ -14,8 +14,8 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 
 /**
- * Reads YAML 1.2 event by event, so that nothing is expanded and nothing recurses. Refused plainly: aliases and anchors,
- * tags other than the core ones, keys that are not a single value, a second document.
+ * Parses YAML 1.2 event by event, without expansion or recursion. It rejects aliases, anchors, tags outside the core
+ * schema, non-scalar keys and a second document, each with a clear message.
  */
 public final class YamlTree {
 

@@ -1,4 +1,7 @@
-/** Files become one tree of items, each with its place. Its doors are {@link Problems} and {@link Item}. */
+/**
+ * Parses files into a common syntax tree whose items know their locations. The entry points are {@link
+ * ProblemCollector} and {@link SourceItem}.
+ */
 @NullMarked
 package io.convoy.inventory.file;
 

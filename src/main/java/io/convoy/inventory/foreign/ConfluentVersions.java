@@ -3,14 +3,19 @@ package io.convoy.inventory.foreign;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Confluent counts its platform otherwise than Kafka: 7.5 holds Kafka 3.5, and 8.0 Kafka 4.0. */
+/**
+ * Converts Confluent Platform versions to Kafka versions. For example, 7.5 contains Kafka 3.5, and 8.0 contains Kafka
+ * 4.0.
+ */
 public final class ConfluentVersions {
 
     private static final Pattern PLATFORM = Pattern.compile("(\\d)\\.(\\d{1,2})(\\..*)?");
 
     private ConfluentVersions() {}
 
-    /** The version of Kafka in one of the platform; what is none stays as it is. */
+    /**
+     * Returns the Kafka version of a Confluent Platform version. Text that is not such a version is returned unchanged.
+     */
     public static String kafka(String platform) {
         Matcher matcher = PLATFORM.matcher(platform);
         if (!matcher.matches()) {

@@ -5,10 +5,10 @@ import io.convoy.inventory.file.Problems;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line of a text, with its number. */
+/** One line of an imported text file, with its line number. */
 public record Line(Problems problems, int number, String text) {
 
-    /** Bytes in memory, beside the text. */
+    /** The estimated memory of a line, excluding its text. */
     private static final int SIZE = 120;
 
     public static List<Line> of(String text, Problems problems) {

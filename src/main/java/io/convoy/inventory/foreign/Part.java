@@ -11,15 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A part of a foreign document. One that is not there has no text and no parts, so that whoever reads need not ask first. */
+/**
+ * A null-safe view of a node in another tool's YAML or JSON document. A missing node has empty text and no children, so
+ * callers can navigate without checks.
+ */
 public record Part(Item item) {
 
-    /** YAML's way to take entries over from elsewhere. */
+    /** YAML's merge key, which includes the entries of other mappings. */
     private static final String MERGE = "<<";
 
     private static final int MOST_MERGED = 32;
 
-    /** What stands behind the first of these keys that is there. */
+    /** Returns the value of the first of these keys that is present, or a missing node if none is. */
     public Part at(String... keys) {
         for (Mapping mapping : mappings()) {
             for (String key : keys) {
@@ -44,17 +47,19 @@ public record Part(Item item) {
         return !at(keys).item().isNothing();
     }
 
-    /** A single value; empty for anything else. */
+    /** Returns the text of a scalar; an empty string for any other node. */
     public String text() {
         return item instanceof Scalar scalar ? scalar.text().strip() : "";
     }
 
-    /** A whole number, or 0. */
+    /** Returns the value as a non-negative integer, or 0 if it is not one. */
     public int number() {
         return text().matches("\\d{1,9}") ? Integer.parseInt(text()) : 0;
     }
 
-    /** The parts of a list; a mapping is a list of one, as many tools have it. */
+    /**
+     * Returns the elements of a list. A mapping counts as a list of one element, because many tools write it that way.
+     */
     public List<Part> all() {
         if (item instanceof Sequence sequence) {
             return sequence.items().stream().map(Part::new).toList();
@@ -62,14 +67,14 @@ public record Part(Item item) {
         return item instanceof Mapping ? List.of(this) : List.of();
     }
 
-    /** The texts of a list, or the one text that stands in its place. */
+    /** Returns the non-empty scalars of a list. A single scalar counts as a list of one element. */
     public List<String> texts() {
         return item instanceof Scalar
                 ? List.of(text())
                 : all().stream().map(Part::text).filter(text -> !text.isEmpty()).toList();
     }
 
-    /** Keys and values. */
+    /** Returns the entries of a mapping, including merged ones; empty for any other node. */
     public Map<String, Part> entries() {
         Map<String, Part> entries = new LinkedHashMap<>();
         for (Mapping mapping : mappings()) {
@@ -86,7 +91,10 @@ public record Part(Item item) {
         return item.place();
     }
 
-    /** This mapping and those that it takes over; aliases may lead to the same ones again and again, so their number is bounded. */
+    /**
+     * Returns this mapping and those that it includes through merge keys. Their number is limited, because aliases can
+     * include the same mappings repeatedly.
+     */
     private List<Mapping> mappings() {
         List<Mapping> mappings = new ArrayList<>();
         if (item instanceof Mapping own) {

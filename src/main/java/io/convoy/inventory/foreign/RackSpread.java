@@ -8,10 +8,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Spreads a number of nodes over racks as operators and providers do it: as evenly as may be, the first racks getting more. */
+/**
+ * Distributes a number of nodes over racks as Kubernetes operators and providers do: as evenly as possible, with the
+ * remainder in the first racks.
+ */
 public record RackSpread(int nodes, List<String> racks) {
 
-    /** As many racks as there are copies of the data, of which nobody has told the names. */
+    /**
+     * Distributes nodes over racks of which only the number is known, usually from the replication factor. The racks
+     * are named {@code rack1}, {@code rack2} and so on.
+     */
     public static RackSpread over(int nodes, int racks) {
         return new RackSpread(
                 nodes,
@@ -20,7 +26,11 @@ public record RackSpread(int nodes, List<String> racks) {
                         .toList());
     }
 
-    /** A row for each rack; the rest of it is the same for all. */
+    /**
+     * Adds one row for each rack that has nodes.
+     *
+     * @param fillCommonColumns sets the columns that are the same for all racks
+     */
     public void addTo(Gathering gathering, Place place, Consumer<FactRow> rest) {
         for (int i = 0; i < racks.size(); i++) {
             int here = nodes / racks.size() + (i < nodes % racks.size() ? 1 : 0);

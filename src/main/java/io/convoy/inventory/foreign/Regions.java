@@ -16,17 +16,23 @@ public final class Regions {
 
     private Regions() {}
 
-    /** As in {@code US_EAST_1}. */
+    /** Converts a region such as {@code US_EAST_1} to the inventory's spelling, {@code us-east-1}. */
     public static String region(String text) {
         return text.toLowerCase(Locale.ROOT).replace('_', '-').replace(" ", "");
     }
 
-    /** As in {@code AWS_VPC} or {@code AZURE_AZ}. */
+    /**
+     * Converts a provider such as {@code AWS_VPC} or {@code AZURE_AZ} to the inventory's spelling, {@code aws} or
+     * {@code azure}.
+     */
     public static String provider(String text) {
         return text.toLowerCase(Locale.ROOT).replaceFirst("[_-].*", "");
     }
 
-    /** What a datacenter or a zone that is called as one of AWS or Google tells by its name. */
+    /**
+     * Sets the row's provider and region if the name of a datacenter or zone is that of an AWS or Google Cloud region
+     * or zone.
+     */
     public static void copyFrom(String name, FactRow row) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (AWS.matcher(lower).matches() || AWS_ZONE.matcher(lower).matches()) {

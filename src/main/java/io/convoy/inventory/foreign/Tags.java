@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What people have written on machines and clusters: some of it an inventory knows by name, the rest are labels. */
+/**
+ * The tags of a cloud machine or cluster. Tags that match an inventory column fill that column, and the others become
+ * labels.
+ */
 public record Tags(Map<String, Part> entries) {
 
     private static final Set<Column> NO_TAGS = Set.of(
@@ -21,7 +24,10 @@ public record Tags(Map<String, Part> entries) {
             Column.LOAD,
             Column.DATA_SIZE);
 
-    /** From {@code {key: value}}, or from AWS's {@code [{Key: …, Value: …}]}; the first one counts. */
+    /**
+     * Reads tags written as {@code {key: value}} or in AWS's form, {@code [{Key: …, Value: …}]}. For a duplicate key,
+     * the first value wins.
+     */
     public static Tags of(Part... parts) {
         Map<String, Part> entries = new LinkedHashMap<>();
         for (Part tags : parts) {
@@ -43,7 +49,7 @@ public record Tags(Map<String, Part> entries) {
                 .orElse("");
     }
 
-    /** The kind of cluster that any of them speaks of. */
+    /** Returns the kind of cluster, Cassandra or Kafka, that a tag's value mentions. */
     public Optional<String> kind() {
         return entries.values().stream()
                 .flatMap(value -> Kinds.in(value.text()).stream())

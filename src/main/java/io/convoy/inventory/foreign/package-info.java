@@ -1,4 +1,4 @@
-/** How other tools write documents, places and kinds of machines. Its door is {@link Part}. */
+/** Helpers for reading other tools' documents, regions, tags and versions. The entry point is {@link DocumentNode}. */
 @NullMarked
 package io.convoy.inventory.foreign;
 

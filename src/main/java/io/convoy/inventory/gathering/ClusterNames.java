@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tells which cluster of the inventory a row is about. */
+/** Determines the inventory name of the cluster to which a row belongs. */
 final class ClusterNames {
 
     private static final int LONGEST = 63;
@@ -38,7 +38,7 @@ final class ClusterNames {
                 .add(environmentOf(row)));
     }
 
-    /** Empty where nobody has said. */
+    /** Returns the name of the row's cluster; an empty string if neither the files nor the mapping give one. */
     String of(FactRow row) {
         String written = row.isGuessed(Column.CLUSTER) ? guessed(row) : row.text(Column.CLUSTER);
         if (written.isEmpty()) {
@@ -49,7 +49,10 @@ final class ClusterNames {
         return known.computeIfAbsent(written, name -> named(row, name));
     }
 
-    /** Machines that are called alike and stand in different environments are different clusters. */
+    /**
+     * Appends the environment to a guessed name that occurs in several environments, because such machines belong to
+     * different clusters.
+     */
     private String guessed(FactRow row) {
         String name = row.text(Column.CLUSTER);
         return environments.getOrDefault(name, Set.of()).size() > 1
@@ -83,7 +86,10 @@ final class ClusterNames {
         return label;
     }
 
-    /** Two clusters whose names differ in letters that no label has would become one: then their names are refused. */
+    /**
+     * Returns whether another cluster's name has the same DNS label but different letters, for example non-ASCII ones.
+     * The name is then left invalid and rejected, so that the two clusters are not merged.
+     */
     private boolean isAnothers(String label, String written) {
         String letters = written.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");
         return !letters.equals(lettersOf.computeIfAbsent(label, key -> letters));

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What sources say of clusters and nodes, called as the columns of a table are; every other column is a label. */
+/**
+ * The properties of clusters and nodes that an import recognises, named like the columns of a table. Any other column
+ * becomes a label.
+ */
 public enum Column {
     CLUSTER("clustername", ""),
     KIND("", "type technology software"),
@@ -26,29 +29,35 @@ public enum Column {
     NODES("numberofnodes nodecount numberofbrokers brokercount noofnodes numnodes", "count brokers"),
     NODE_SIZE("instancetype machinetype vmsize", ""),
     DATA_SIZE("", "size storage storageused diskused diskusage usedspace volume"),
-    /** The name of one node: the table has a row for each. */
+    /** The name of a single node, in a table that has one row per node. */
     HOST("hostname node nodename server servername", ""),
     ADDRESS("ip ipaddress ipv4 privateip privateipaddress privateaddress hostip", ""),
-    /** The data on one node. */
+    /** The amount of data on one node. */
     LOAD("nodedatasize", ""),
     CONTACT_POINTS("bootstrapservers", ""),
-    /** Who keeps the metadata of a Kafka cluster. */
+    /** The metadata mode of a Kafka cluster: ZooKeeper or KRaft. */
     METADATA("metadatamode", ""),
     ZOOKEEPER("zookeeperservers zookeeperconnect", ""),
     CHROOT;
 
-    /** Without these a table describes no cluster. */
+    /** The columns that a table needs to describe a cluster. */
     public static final List<Column> REQUIRED = List.of(CLUSTER, KIND, VERSION, DATACENTER, PROVIDER, REGION, NODES);
 
-    /** Those that a label may be a slip of: without them a table is a table all the same, and nobody would notice. */
+    /**
+     * The optional columns against which labels are checked for typos. A misspelled optional column would otherwise
+     * silently become a label.
+     */
     private static final List<Column> MISSED = List.of(ENVIRONMENT, TIER, TEAM, CONTACT, RACK, NODE_SIZE, DATA_SIZE);
 
     private static final int LONGEST = 64;
 
-    /** What they are variables and tags of. */
+    /**
+     * Matches prefixes of variable and tag names that only identify the subject, such as {@code kafka_} or {@code
+     * ec2_tag_}.
+     */
     private static final Pattern PREFIX = Pattern.compile("(?i)^((ec2|tags?|cassandra|kafka|broker|node)[ _.-]*)+");
 
-    /** In which a column counts, as in {@code Size (TB)} and {@code size_gb}. */
+    /** Matches the unit in a header, as in {@code Size (TB)} and {@code size_gb}. */
     private static final Pattern UNIT = Pattern.compile("(?i)\\([^()]*\\)|[ _-]?[kmgtp]i?b$");
 
     private static final Map<String, Column> BY_LETTERS = byLetters();
@@ -61,24 +70,28 @@ public enum Column {
     }
 
     /**
-     * A column with more than one name.
+     * Creates a column with alternative names, each list separated by spaces.
      *
-     * @param same words that mean it in every table
-     * @param similar words that may mean it, and may mean something else: whoever writes one is asked
+     * @param aliases headers that always mean this column
+     * @param synonyms headers that may mean this column or something else; a table that uses one gets a note or an
+     *     error
      */
     Column(String same, String similar) {
         this.same = same;
         this.similar = similar;
     }
 
-    /** Recognises {@code node_size}, {@code Node Size} and {@code NodeSize}. */
+    /**
+     * Finds the column for a header, ignoring case and separators: {@code node_size}, {@code Node Size} and {@code
+     * NodeSize} all match.
+     */
     public static Optional<Column> of(String header) {
         return Optional.ofNullable(BY_LETTERS.get(letters(header)));
     }
 
     /**
-     * The same for the names of variables and tags, which have one reader only: there {@code env} is the environment, and {@code
-     * kafka_version} a version.
+     * Finds the column for the name of a variable or tag. Unlike {@link #findByHeader}, this accepts synonyms and
+     * prefixes: {@code env} is the environment, and {@code kafka_version} is the version.
      */
     public static Optional<Column> near(String name) {
         return nearly(name).or(() -> nearly(PREFIX.matcher(name).replaceFirst("")));
@@ -91,14 +104,14 @@ public enum Column {
                 .findFirst());
     }
 
-    /** The column that is probably meant, of those that the table does not have. */
+    /** Returns the optional column that the header probably stands for, among those that the table lacks. */
     public static Optional<Column> meantBy(String header, Set<Column> present) {
         return MISSED.stream()
                 .filter(column -> !present.contains(column) && column.isMeantBy(header))
                 .findFirst();
     }
 
-    /** Tells whether the header is another word that may stand for this column, as opposed to a typing error. */
+    /** Returns whether the header is a synonym of this column, as opposed to a typing error. */
     public boolean hasSynonym(String header) {
         return isAmong(similar, letters(header));
     }
@@ -132,7 +145,10 @@ public enum Column {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** ServiceNow begins the names of its users' own columns with {@code u_}. */
+    /**
+     * Converts a name to lower case and removes its separators. The prefix {@code u_}, which ServiceNow gives to custom
+     * columns, is removed too.
+     */
     private static String letters(String text) {
         return text.toLowerCase(Locale.ROOT).replaceFirst("^u_", "").replaceAll("[^\\p{L}\\p{M}\\p{N}()%$]", "");
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The words that people and tools have for environments. */
+/** Maps common names for environments, such as {@code prod} or {@code uat}, to the inventory's three environments. */
 public final class EnvironmentWords {
 
     private static final Map<String, String> WORDS = words(Map.of(
@@ -16,7 +16,10 @@ public final class EnvironmentWords {
                     "staging stage stg preprod preproduction preprd uat qa acceptance integration nonprod nonproduction nonprd",
             "development", "development dev devel test testing tst sandbox sbx entwicklung lab"));
 
-    /** These are parts of names for other reasons too: whoever calls a cluster {@code test-results} does not say where it is. */
+    /**
+     * Synonyms that are ignored inside longer names, because they have other meanings there. A cluster named {@code
+     * test-results} may well be in production.
+     */
     private static final List<String> AMBIGUOUS =
             List.of("live", "dr", "stage", "test", "testing", "tst", "lab", "acceptance", "integration", "productive");
 
@@ -31,12 +34,15 @@ public final class EnvironmentWords {
         return words;
     }
 
-    /** As an inventory calls it; empty for what is no environment. */
+    /** Returns the inventory's name for the environment; empty if the word is not a known synonym. */
     public static Optional<String> of(String word) {
         return Optional.ofNullable(WORDS.get(letters(word)));
     }
 
-    /** The one environment that parts of a name speak of, as in {@code orders-stg-1}. */
+    /**
+     * Returns the environment that a segment of the name indicates, as in {@code orders-stg-1}; empty if there is none
+     * or more than one.
+     */
     public static Optional<String> in(String name) {
         if (name.length() > LONGEST) {
             return Optional.empty();

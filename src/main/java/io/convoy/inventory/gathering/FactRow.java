@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What one place of a source says of a node, or of a group of equal nodes, and of their cluster. */
+/** The values that one location in a source gives for a node, or a group of identical nodes, and for their cluster. */
 public final class FactRow {
 
     private final Place place;
@@ -23,17 +23,17 @@ public final class FactRow {
         this.ofTable = ofTable;
     }
 
-    /** A row that people have written: what it lacks is a mistake. */
+    /** Creates a row of a hand-written table. A missing required value is an error. */
     public static FactRow ofTable(Place place) {
         return new FactRow(place, true);
     }
 
-    /** What a tool says: it cannot know everything. */
+    /** Creates a row from a tool's output. Values may be missing, because a tool does not know everything. */
     public static FactRow ofTool(Place place) {
         return new FactRow(place, false);
     }
 
-    /** An empty text says nothing, and the first one counts. */
+    /** Sets a column's value, unless the text is blank or the column already has a value. */
     public FactRow with(Column column, Place at, String text) {
         if (!text.isBlank()) {
             facts.putIfAbsent(column, new Scalar(at, text.strip()));
@@ -45,7 +45,7 @@ public final class FactRow {
         return with(column, place, text);
     }
 
-    /** The same for what nobody has said in so many words. */
+    /** Sets a column's value and marks it as inferred rather than stated. */
     void guess(Column column, String text) {
         with(column, text);
         guesses.add(column);
@@ -62,7 +62,10 @@ public final class FactRow {
         return this;
     }
 
-    /** The same of one host, where it names those that others count. */
+    /**
+     * Returns a copy of this row for a single host. It is used when the {@code nodes} cell lists host names instead of
+     * a count.
+     */
     public FactRow ofHost(String host) {
         FactRow row = new FactRow(place, ofTable);
         row.facts.putAll(facts);
@@ -72,7 +75,7 @@ public final class FactRow {
         return row.with(host.matches("[\\d.]+") ? Column.ADDRESS : Column.HOST, host);
     }
 
-    /** Empty where nothing is said. */
+    /** Returns the column's value; an empty string if it has none. */
     public String text(Column column) {
         return fact(column).map(Scalar::text).orElse("");
     }
@@ -93,7 +96,7 @@ public final class FactRow {
         return ofTable;
     }
 
-    /** Whether it is about one node, and not about a number of them. */
+    /** Returns whether the row describes a single node rather than a count of nodes. */
     boolean isHost() {
         return facts.containsKey(Column.HOST) || facts.containsKey(Column.ADDRESS);
     }

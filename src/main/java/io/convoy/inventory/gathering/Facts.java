@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What several places say of one thing: they may not contradict each other. */
+/**
+ * The values that several rows or files give for one subject, such as a cluster or a node. Conflicting values are
+ * reported as problems.
+ */
 final class Facts {
 
     private final String subject;
@@ -24,7 +27,10 @@ final class Facts {
         this.problems = problems;
     }
 
-    /** From now on a fact may differ from row to row: then it is one of hosts, not of the cluster, and is left out. */
+    /**
+     * Tolerates conflicting values from now on. A key whose values conflict is taken to describe hosts rather than the
+     * cluster, and is dropped with a note.
+     */
     void differ() {
         mayDiffer = true;
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rows of one cluster, gathered into the tree that the YAML form would have. */
+/** Merges the rows of one cluster into the tree that the native YAML format would have for it. */
 final class GatheredCluster {
 
     private static final Map<String, String> COLUMNS = Map.of("name", "cluster", "kind", "kind", "version", "version");
@@ -32,7 +32,10 @@ final class GatheredCluster {
     private boolean ofTable = true;
     private boolean saysEnvironment = true;
 
-    /** The environments of which groups, modules and files are called; whoever says another one is right. */
+    /**
+     * The environments inferred from the names of groups, modules and files. An explicitly stated environment overrides
+     * them.
+     */
     private final Map<String, Scalar> guessed = new LinkedHashMap<>();
 
     GatheredCluster(FactRow first, String name, SourceMapping mapping, Problems problems) {
@@ -72,7 +75,10 @@ final class GatheredCluster {
         datacenters.add(row);
     }
 
-    /** What people have to say before it can be read; nothing for tables, whose columns say the same. */
+    /**
+     * Fills missing values from the mapping and guesses the environment. For tool output it then reports the required
+     * values that are still missing; a table's are reported by column name later.
+     */
     void complete(SourceMapping mapping) {
         OWN.stream().filter(column -> !own.has(column.header())).forEach(column -> mapping.value(column)
                 .ifPresent(value -> own.add(column.header(), spelling.of(column, value))));
@@ -86,7 +92,10 @@ final class GatheredCluster {
         }
     }
 
-    /** What nobody says is production; that is the safe side, and worth a word. */
+    /**
+     * Infers the environment from the rows' guesses or the cluster's name, and notes the result. The default is
+     * production, which is the safe choice.
+     */
     private void guessEnvironment() {
         if (!guessed.isEmpty()) {
             Scalar first = guessed.values().iterator().next();
@@ -101,10 +110,13 @@ final class GatheredCluster {
                         place,
                         named.map(environment -> "environment '" + environment + "': the cluster is called "
                                         + Quoted.of(own.text("name")))
-                                .orElse("a cluster counts as production where nobody says its environment"));
+                                .orElse("a cluster counts as production if no file gives its environment"));
     }
 
-    /** Staging is often called as production is: their nodes would become one cluster. */
+    /**
+     * Reports rows that seem to belong to different environments. Staging often has the same cluster name as
+     * production, and their nodes must not be merged.
+     */
     private void checkGuesses() {
         if (guessed.size() > 1) {
             String environments = String.join(" and in ", guessed.keySet());
@@ -120,7 +132,9 @@ final class GatheredCluster {
         return own.text("name");
     }
 
-    /** Whether anybody says in which environment it is; what is guessed replaces nothing that is stored. */
+    /**
+     * Returns whether a file or the mapping states the environment. A guessed environment never replaces a stored one.
+     */
     boolean saysEnvironment() {
         return saysEnvironment;
     }

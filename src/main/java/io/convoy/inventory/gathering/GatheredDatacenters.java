@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Where the nodes of one cluster stand: counted ones as each row has them, named ones wherever any file puts them. */
+/**
+ * Groups the nodes of one cluster into datacenters and racks. Node counts are taken row by row, and named nodes are
+ * merged across files.
+ */
 final class GatheredDatacenters {
 
     private static final Map<String, String> COLUMNS =
@@ -26,7 +29,7 @@ final class GatheredDatacenters {
     private static final Map<String, String> RACK_COLUMNS = Map.of("name", "rack", "nodes", "nodes");
     private static final Map<String, String> NODE_COLUMNS = Map.of("name", "host", "rack", "rack");
 
-    /** As a cluster that was discovered has it. */
+    /** The placeholder for a missing name. Cluster discovery uses the same one. */
     private static final String UNKNOWN = "unknown";
 
     private final String subject;
@@ -89,7 +92,10 @@ final class GatheredDatacenters {
         }
     }
 
-    /** Whether another file has counted the same nodes; it should have come to the same number. */
+    /**
+     * Returns whether another file has already counted the nodes of this rack. Reports a problem if the two counts
+     * differ.
+     */
     private boolean isCountedElsewhere(String datacenter, Facts rack, FactRow row) {
         List<String> key = List.of(datacenter, rack.text("name"), rack.text("nodeSize"));
         Scalar number = new Scalar(row.place(), rack.text("nodes"));
@@ -106,7 +112,10 @@ final class GatheredDatacenters {
         return true;
     }
 
-    /** People write a name now with a capital, and now without. */
+    /**
+     * Returns the name of the row's datacenter. In tables the first spelling is used for all, because hand-written
+     * names vary in case. Tool output falls back to the region.
+     */
     private String nameOf(FactRow row) {
         String name = row.text(Column.DATACENTER);
         return row.isOfTable()
@@ -124,7 +133,10 @@ final class GatheredDatacenters {
                         new ArrayList<>()));
     }
 
-    /** The trees of all of them; what only people can know is noted where tools have left it out. */
+    /**
+     * Builds the tree of each datacenter. If tool output lacks a provider or region, a question for the operator is
+     * noted.
+     */
     List<Item> trees(boolean ofTable) {
         Set<String> named = nodes.all().stream()
                 .map(node -> node.text(Column.DATACENTER))

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The named nodes of one cluster. Several files may tell of one: then they agree, and what one lacks another has. */
+/**
+ * Collects the named nodes of one cluster. Several files may describe the same node; their values are merged and must
+ * not conflict.
+ */
 final class GatheredNodes {
 
     private static final List<Column> OWN =
@@ -19,14 +22,17 @@ final class GatheredNodes {
     private final List<GatheredNode> nodes = new ArrayList<>();
     private final Map<String, GatheredNode> known = new HashMap<>();
 
-    /** A node; its facts are called as their columns are. */
+    /** A node being assembled. Its facts are keyed by column header. */
     record GatheredNode(Place place, boolean ofTable, Facts facts) {
 
         String text(Column column) {
             return facts.text(column.header());
         }
 
-        /** Two rows of one table are two nodes: that they are called the same is a mistake. */
+        /**
+         * Returns whether the row may describe this same node. Two rows of one table are always two nodes, so that a
+         * duplicate name is reported as an error.
+         */
         private boolean mayBe(FactRow row) {
             return !ofTable
                     || !row.isOfTable()
@@ -70,7 +76,7 @@ final class GatheredNodes {
         return nodes;
     }
 
-    /** A node that has an address and no name is called by its address. */
+    /** Returns the node's name, or a name derived from its address if it has none. */
     static Scalar name(GatheredNode node) {
         String name = node.text(Column.HOST);
         return new Scalar(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** How much data one cluster has: its own size where somebody says it, else that of all nodes together. */
+/** Determines a cluster's data size: the stated size if there is one, or else the sum of its nodes' loads. */
 final class GatheredSizes {
 
     private final Facts own;
@@ -35,7 +35,10 @@ final class GatheredSizes {
         });
     }
 
-    /** Each node may have been asked, and each tells of all of them. */
+    /**
+     * Returns false if the row's host has been counted already. The import may hold output from every node, and each
+     * output lists all nodes.
+     */
     private boolean isNew(FactRow row) {
         return !row.isHost() || told.add(row.text(Column.ADDRESS) + " " + row.text(Column.HOST));
     }
@@ -50,7 +53,10 @@ final class GatheredSizes {
         return loads == 0 ? Optional.empty() : Optional.of(new Scalar(place, loads + "B"));
     }
 
-    /** Where each host has another size, it is the host's own; the same for all is the cluster's. */
+    /**
+     * Interprets the {@code data_size} of host rows. If all hosts have the same value, it is the cluster's size;
+     * otherwise the values are summed.
+     */
     private void addHosts() {
         if (ofHosts.isEmpty() || own.has("dataSize")) {
             return;

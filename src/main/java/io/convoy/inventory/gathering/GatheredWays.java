@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How one cluster is reached, and where its metadata is. Each node may tell its own part of the addresses. */
+/**
+ * Builds the {@code access} and {@code metadata} sections of one cluster. Each row may contribute some of the
+ * addresses.
+ */
 final class GatheredWays {
 
-    /** Enough to find the others by. */
+    /** The maximum number of contact points to keep. A few are enough to discover the other nodes. */
     private static final int MOST_CONTACT_POINTS = 6;
 
     private static final int MOST_SERVERS = 20;

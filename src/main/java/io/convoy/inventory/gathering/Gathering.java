@@ -19,10 +19,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Gathers what files say, row by row, into one inventory: rows of one cluster belong together, whichever file they are in. */
+/**
+ * Collects the rows that are read from tables and tool output, and builds one inventory tree from them. Rows of the
+ * same cluster are merged across files.
+ */
 public final class Gathering {
 
-    /** Bytes in memory, with the node that becomes of it. */
+    /** The estimated memory of a row, including the node that is built from it. */
     private static final int ROW = 2000;
 
     private final SourceMapping mapping;
@@ -53,7 +56,7 @@ public final class Gathering {
         return rows.size();
     }
 
-    /** Keeps what a file says of hosts, or of groups of hosts, that another file lists. */
+    /** Stores the Ansible variables of a host or group that another file lists. */
     public void remember(String owner, Map<Column, Scalar> facts) {
         remembered.computeIfAbsent(owner, key -> new EnumMap<>(Column.class)).putAll(facts);
     }
@@ -62,7 +65,7 @@ public final class Gathering {
         return remembered.getOrDefault(owner, Map.of());
     }
 
-    /** Whether any file has said something of hosts that others list. */
+    /** Returns whether any file has supplied variables for hosts or groups. */
     public boolean remembers() {
         return !remembered.isEmpty();
     }
@@ -71,7 +74,9 @@ public final class Gathering {
         return rows.stream().allMatch(FactRow::isOfTable);
     }
 
-    /** Adds what a row probably means, where neither it nor a mapping says it. */
+    /**
+     * Sets an inferred value and notes the reason, unless the row or the mapping already gives a value for the column.
+     */
     public void guess(FactRow row, Column column, String text, String why) {
         if (row.text(column).isEmpty() && mapping.value(column).isEmpty() && !text.isBlank()) {
             row.guess(column, text);
@@ -79,14 +84,20 @@ public final class Gathering {
         }
     }
 
-    /** Adds the environment that a file is called by, to the rows from this one on whose clusters are not called by one. */
+    /**
+     * Infers the environment from the file's name for all rows from {@code firstRow} on, except those whose cluster
+     * name indicates an environment.
+     */
     public void guessEnvironment(int from, String file) {
         EnvironmentWords.in(file).ifPresent(environment -> rows.subList(from, rows.size()).stream()
                 .filter(row -> EnvironmentWords.in(row.text(Column.CLUSTER)).isEmpty())
-                .forEach(row -> guess(row, Column.ENVIRONMENT, environment, "the file is called so")));
+                .forEach(row -> guess(row, Column.ENVIRONMENT, environment, "inferred from the file's name")));
     }
 
-    /** The names of the columns, or their like, in which any row says something; labels as in {@code label:app}. */
+    /**
+     * Returns the headers of the columns for which any row states a value. Labels are included in the form {@code
+     * label:app}.
+     */
     public Set<String> said() {
         Set<String> said = Arrays.stream(Column.values())
                 .filter(column ->
@@ -99,12 +110,15 @@ public final class Gathering {
         return said;
     }
 
-    /** The clusters of the {@link #document} of which somebody says in which environment they are. */
+    /**
+     * Returns the clusters whose environment was stated rather than guessed. The set is filled by {@link
+     * #buildDocument}.
+     */
     public Set<String> withEnvironment() {
         return Set.copyOf(withEnvironment);
     }
 
-    /** What the rows from this one on tell, as in {@code 3 entries with address, rack}. */
+    /** Summarizes the rows from {@code firstRow} on, as in {@code 3 entries with address, rack}. */
     public String told(int from) {
         List<FactRow> some = rows.subList(from, rows.size());
         String columns = Arrays.stream(Column.values())
@@ -115,7 +129,10 @@ public final class Gathering {
         return Counted.of(some.size(), "entry", "entries") + " with " + columns;
     }
 
-    /** The tree that an inventory file would have; throws the refusal with all problems when there is one. */
+    /**
+     * Builds the tree that a native inventory file would have, or throws a {@code Refusal} if required values are
+     * missing.
+     */
     public Item document(String fleet) {
         ClusterNames names = new ClusterNames(mapping, rows, problems.notes());
         Map<String, GatheredCluster> clusters = new LinkedHashMap<>();

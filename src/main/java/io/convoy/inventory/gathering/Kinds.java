@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Hears from a name whether it is one of Cassandra or Kafka nodes, and not of what stands beside them. */
+/**
+ * Infers from a name whether it denotes Cassandra or Kafka nodes, as opposed to auxiliary services such as Kafka
+ * Connect.
+ */
 public final class Kinds {
 
     private static final List<String> KINDS = List.of("cassandra", "kafka");
@@ -33,10 +36,13 @@ public final class Kinds {
             "medusa",
             "stargate");
 
-    /** These stand in the middle of other words too, such as {@code webshop}, {@code trinity} and {@code flagship}. */
+    /**
+     * Markers of auxiliary services that must match as whole words, because they also occur in words such as {@code
+     * webshop}, {@code trinity} and {@code flagship}.
+     */
     private static final Pattern OTHER_WORDS = Pattern.compile("(?<![a-z])(rest|web|init|setup|create|lag)(?![a-z])");
 
-    /** What else lists of machines and services hold. */
+    /** Matches other software that commonly appears in lists of machines and services. */
     private static final Pattern OTHER_SOFTWARE = Pattern.compile(
             "(?i)\\b(postgres\\w*|mysql|maria\\w*|oracle|mssql|sql server|redis|valkey|memcached|mongo\\w*|couch\\w*|elastic\\w*"
                     + "|opensearch|solr|clickhouse|scylla\\w*|hbase|hadoop|spark|flink|neo4j|influx\\w*|rabbitmq|activemq|pulsar|nats"
@@ -56,7 +62,7 @@ public final class Kinds {
         return KINDS.stream().filter(lower::contains).findFirst();
     }
 
-    /** What somebody calls the kind of a cluster, as in {@code Apache Cassandra} and {@code MSK}. */
+    /** Returns the kind of cluster that a product name such as {@code Apache Cassandra} or {@code MSK} denotes. */
     static Optional<String> named(String text) {
         String lower = text.toLowerCase(Locale.ROOT).strip();
         if (lower.equals("c*")) {
@@ -68,14 +74,14 @@ public final class Kinds {
         return text.length() <= LONGEST && WORD.matcher(text).find() ? in(text) : Optional.empty();
     }
 
-    /** Whether the text names software that is neither Cassandra nor Kafka, or stands beside them. */
+    /** Returns whether the text names unrelated software, or an auxiliary service of Cassandra or Kafka. */
     public static boolean isOtherSoftware(String text) {
         return text.length() <= LONGEST
                 && named(text).isEmpty()
                 && (OTHER_SOFTWARE.matcher(text).find() || (WORD.matcher(text).find() && isOther(text)));
     }
 
-    /** Whether the name is that of something beside the nodes, such as {@code kafka_connect}. */
+    /** Returns whether the name denotes an auxiliary service, such as {@code kafka_connect}. */
     public static boolean isOther(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return OTHERS.stream().anyMatch(lower::contains)

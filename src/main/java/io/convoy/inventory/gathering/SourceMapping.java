@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What people say of files that are not Convoy's: how to read them, and what they do not say.
+ * The operator's instructions for reading files in external formats, with the values that those files lack.
  *
- * @param columns a table's headers, in lower case, and what they are here: a column's name, {@code label} or {@code ignore}
- * @param clusters names in the files, and those in the inventory
- * @param values what holds wherever no file says anything
+ * @param columns maps a table's lower-case header to a column name, {@code label} or {@code ignore}
+ * @param clusters maps a cluster's name in the files to its name in the inventory
+ * @param values the default for each column, used when no file gives a value
  */
 public record SourceMapping(Map<String, String> columns, Map<String, String> clusters, Map<Column, Scalar> values) {
 
@@ -25,7 +25,10 @@ public record SourceMapping(Map<String, String> columns, Map<String, String> clu
         values = Map.copyOf(values);
     }
 
-    /** What a header is here, if anybody has said. */
+    /**
+     * Returns the column name, {@code label} or {@code ignore} to which the header is mapped; empty if it is not
+     * mapped.
+     */
     public Optional<String> column(String header) {
         return Optional.ofNullable(columns.get(header.strip().toLowerCase(Locale.ROOT)));
     }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads the words that people and tools have for what an inventory calls otherwise; each one is noted. */
+/**
+ * Converts values from tables and tools to the inventory's spelling, and notes each conversion in the import report.
+ */
 record Spelling(Notes notes) {
 
     private static final Map<String, String> PROVIDERS = Map.of(
@@ -17,7 +19,10 @@ record Spelling(Notes notes) {
             "google cloud", "gcp",
             "microsoft azure", "azure");
 
-    /** Names of which nothing depends on every letter: elsewhere than here they may have blanks. */
+    /**
+     * The columns whose exact spelling does not matter, so that spaces and other invalid characters can be replaced
+     * with hyphens.
+     */
     private static final List<Column> NAMES = List.of(Column.RACK, Column.NODE_SIZE, Column.TIER, Column.HOST);
 
     private static final int LONGEST = 128;

@@ -1,6 +1,6 @@
 /**
- * What files of any kind say of clusters and nodes, row by row, becomes one inventory, and contradictions are named. Its doors are
- * {@link Gathering} and {@link FactRow}.
+ * Merges rows of cluster and node data from files of any format into one inventory, and reports conflicts. The entry
+ * points are {@link FactCollector} and {@link FactRow}.
  */
 @NullMarked
 package io.convoy.inventory.gathering;

@@ -20,7 +20,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** Certificates as text, or one private key with its chain. */
+/** The content of a PEM file: either certificates, or one private key with its certificate chain. */
 record PemFile(String text) {
 
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
@@ -66,13 +66,16 @@ record PemFile(String text) {
         return encrypted.getKeySpec(cipher);
     }
 
-    /** PKCS 8 says of which kind a key is, but the JDK wants to be told. */
+    /**
+     * Tries each supported algorithm in turn. PKCS #8 names the key's algorithm, but the JDK requires the caller to
+     * choose it.
+     */
     private static PrivateKey key(PKCS8EncodedKeySpec content) throws GeneralSecurityException {
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(content);
             } catch (InvalidKeySpecException e) {
-                // Another kind.
+                // The key has a different algorithm, so try the next one.
             }
         }
         throw new InvalidKeySpecException("its key is none of " + ALGORITHMS);

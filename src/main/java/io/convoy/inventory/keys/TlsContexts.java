@@ -21,7 +21,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the stores that an inventory names. They are read again after a minute, so that a renewed certificate needs no restart. */
+/**
+ * Creates TLS contexts from the key and trust stores that the inventory names. Each context is cached for a minute, so
+ * that a renewed certificate needs no restart.
+ */
 public final class TlsContexts {
 
     private static final long FRESH_NANOS = Duration.ofMinutes(1).toNanos();
@@ -35,12 +38,21 @@ public final class TlsContexts {
         }
     }
 
-    /** @param secrets what a reference leads to, where the server's configuration allows it */
+    /**
+     * Creates an empty cache of TLS contexts.
+     *
+     * @param secrets resolves a secret reference; returns empty if the secret is missing or the server's configuration
+     *     forbids it
+     */
     public TlsContexts(Function<SecretReference, Optional<String>> secrets) {
         this.secrets = secrets;
     }
 
-    /** Throws {@link UnusableStoreException} where a store does not exist, is not allowed, or does not open. */
+    /**
+     * Returns the context for the TLS settings.
+     *
+     * @throws UnusableStoreException if a store does not exist, is not allowed or cannot be opened
+     */
     public SSLContext of(Tls tls) {
         return made.compute(tls, (same, known) -> known != null && known.isFresh() ? known : make(tls))
                 .context();
@@ -119,7 +131,10 @@ public final class TlsContexts {
         return new UnusableStoreException(key + " (" + store.file() + ") cannot be used: " + why);
     }
 
-    /** What an inventory names as keys or certificates is of no use; the message never repeats a secret. */
+    /**
+     * Thrown when a key store or trust store named in the inventory cannot be used. The message never contains a
+     * secret.
+     */
     public static final class UnusableStoreException extends RuntimeException {
         UnusableStoreException(String message) {
             super(message);

@@ -1,4 +1,4 @@
-/** Opens the files with keys and certificates that an inventory names. Its door is {@link TlsContexts}. */
+/** Opens the key and certificate files that an inventory names. The entry point is {@link TlsContexts}. */
 @NullMarked
 package io.convoy.inventory.keys;
 

@@ -7,14 +7,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * How Convoy reaches a cluster.
+ * The settings with which Convoy connects to a cluster.
  *
- * @param contactPoints CQL addresses, or bootstrap servers
- * @param credentials where {@code user:password} is to be found
- * @param security how a Kafka cluster is spoken to; empty where nobody has said, and for all others
- * @param route how the nodes of a Cassandra cluster are reached
- * @param kubernetes where an operator's resource describes a Cassandra cluster; empty where none does
- * @param reaper the tool that repairs a Cassandra cluster by a schedule
+ * @param contactPoints the CQL addresses or bootstrap servers
+ * @param credentials the reference to a secret of the form {@code user:password}
+ * @param security the authentication and encryption of a Kafka cluster; empty if not configured, and always for
+ *     Cassandra
+ * @param route the TLS settings and address translation for a Cassandra cluster's nodes
+ * @param kubernetes the location of the custom resource that describes a Cassandra cluster; empty if it does not run on
+ *     Kubernetes
+ * @param reaper the Cassandra Reaper instance that schedules the cluster's repairs
  */
 public record Access(
         List<Endpoint> contactPoints,
@@ -29,7 +31,7 @@ public record Access(
         contactPoints = List.copyOf(contactPoints);
     }
 
-    /** One without Reaper. */
+    /** Creates the settings for a cluster without Reaper. */
     public Access(
             List<Endpoint> contactPoints,
             Optional<SecretReference> credentials,
@@ -40,7 +42,7 @@ public record Access(
         this(contactPoints, credentials, jmx, security, route, kubernetes, Optional.empty());
     }
 
-    /** One that is not on Kubernetes. */
+    /** Creates the settings for a cluster without Reaper that does not run on Kubernetes. */
     public Access(
             List<Endpoint> contactPoints,
             Optional<SecretReference> credentials,
@@ -50,7 +52,7 @@ public record Access(
         this(contactPoints, credentials, jmx, security, route, Optional.empty());
     }
 
-    /** One of which nothing is said that only Cassandra needs. */
+    /** Creates the settings without any of the Cassandra-specific options. */
     public Access(
             List<Endpoint> contactPoints,
             Optional<SecretReference> credentials,
@@ -59,20 +61,20 @@ public record Access(
         this(contactPoints, credentials, jmx, security, Route.PLAIN);
     }
 
-    /** An unencrypted one. */
+    /** Creates the settings for unencrypted connections. */
     public Access(List<Endpoint> contactPoints, Optional<SecretReference> credentials, Optional<Jmx> jmx) {
         this(contactPoints, credentials, jmx, Optional.empty());
     }
 
-    /** All that is sent to the cluster to be let in. */
+    /** Returns the references to all credentials that are sent to the cluster, including those for JMX. */
     public Stream<SecretReference> logins() {
         return Stream.concat(credentials.stream(), jmx.flatMap(Jmx::credentials).stream());
     }
 
     /**
-     * Where Reaper's API is.
+     * The address and credentials of Cassandra Reaper's API.
      *
-     * @param url without a slash at its end
+     * @param url the base URL, without a trailing slash
      */
     public record Reaper(String url, Optional<SecretReference> credentials) {
 
@@ -92,10 +94,11 @@ public record Access(
     }
 
     /**
-     * JMX of every node, on one port.
+     * The JMX settings, which are the same for every node.
      *
-     * @param tls how it is encrypted; the stores of {@link Route#tls} serve where it names none
-     * @param command the name of a command of the server's configuration that connects to it; empty where Convoy does so itself
+     * @param tls the TLS settings; if they name no stores, those of the CQL connections are used
+     * @param command the name of a command in the server's configuration that makes the connection; empty if Convoy
+     *     connects directly
      */
     public record Jmx(
             int port, Optional<SecretReference> credentials, Optional<Route.Tls> tls, Optional<String> command) {

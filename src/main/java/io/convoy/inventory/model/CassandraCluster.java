@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A Cassandra cluster. */
+/** The inventory entry of a Cassandra cluster. */
 public record CassandraCluster(
         ClusterProfile profile, List<Datacenter> datacenters, Optional<Access> access, Optional<Target> target)
         implements Cluster {

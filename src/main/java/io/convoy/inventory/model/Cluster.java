@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One cluster as the inventory describes it: what stands where, whose it is and what shall become of it. */
+/** The inventory entry of one cluster: its nodes, its owner, its connection settings and its migration target. */
 public sealed interface Cluster permits CassandraCluster, KafkaCluster {
 
     ClusterProfile profile();
 
     Kind kind();
 
-    /** Where its nodes stand today; at least one. */
+    /** Returns the cluster's current datacenters. There is at least one. */
     List<Datacenter> datacenters();
 
     Optional<Access> access();
 
-    /** What it shall become; empty while nobody has said. */
+    /** Returns the migration target; empty if none has been defined yet. */
     Optional<Target> target();
 
-    /** The answer of the function for this cluster's kind. */
+    /** Applies the function that corresponds to this cluster's kind and returns its result. */
     <T> T match(Function<CassandraCluster, T> cassandra, Function<KafkaCluster, T> kafka);
 
     default ClusterName name() {
@@ -33,7 +33,7 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
         return profile().version();
     }
 
-    /** The data of all replicas together. */
+    /** Returns the total size of the cluster's data, including all replicas. */
     default Optional<ByteSize> dataSize() {
         return profile().dataSize();
     }
@@ -54,7 +54,7 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
         return profile().standing().labels();
     }
 
-    /** Whether an operator on Kubernetes looks after the nodes that it moves to. */
+    /** Returns whether the target nodes are managed by a Kubernetes operator. */
     default boolean movesToKubernetes() {
         return target().flatMap(Target::access).flatMap(Access::kubernetes).isPresent();
     }

@@ -5,10 +5,11 @@ import io.convoy.base.ClusterName;
 import java.util.Optional;
 
 /**
- * What every cluster has, whatever its kind.
+ * The properties that Cassandra and Kafka clusters have in common.
  *
- * @param version of its software, for example {@code 4.1.10}
- * @param dataSize of all replicas together
+ * @param version the software version, for example {@code 4.1.10}
+ * @param standing the cluster's environment, tier, owner and labels
+ * @param dataSize the total size of the data, including all replicas
  */
 public record ClusterProfile(ClusterName name, String version, Ownership standing, Optional<ByteSize> dataSize) {
 

@@ -1,11 +1,11 @@
 package io.convoy.inventory.model;
 
-/** A number of things as a sentence has it: {@code 1 node}, {@code 3 nodes}. */
+/** Formats a count with the matching form of a noun, as in {@code 1 node} and {@code 3 nodes}. */
 public final class Counted {
 
     private Counted() {}
 
-    /** With an s for more than one. */
+    /** Formats a count with a noun whose plural is formed by appending "s". */
     public static String of(long number, String one) {
         return of(number, one, one + "s");
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Nodes of which only the number in each rack is known; a rack with two machine types has two groups. */
+/** A node layout that gives only the number of nodes per rack. A rack with two machine types has two groups. */
 public record CountedNodes(List<Group> groups) implements NodeLayout {
 
     public CountedNodes {
@@ -28,10 +28,10 @@ public record CountedNodes(List<Group> groups) implements NodeLayout {
         }
     }
 
-    /** Equal nodes in one rack; the YAML's {@code {name, nodes, nodeSize}}. */
+    /** A number of identical nodes in one rack, written {@code {name, nodes, nodeSize}} in YAML. */
     public record Group(String rack, int nodes, Optional<String> nodeSize) {
 
-        /** More than any rack holds; a larger number is a slip of the finger. */
+        /** The maximum number of nodes in a group. A larger number is assumed to be a typing error. */
         public static final int MOST_NODES = 10_000;
 
         public Group {
@@ -49,7 +49,10 @@ public record CountedNodes(List<Group> groups) implements NodeLayout {
         return groups.stream().mapToInt(Group::nodes).sum();
     }
 
-    /** Named {@code <cluster>-<datacenter>-<rack>-<n>}, with n counted from 1 in each rack. */
+    /**
+     * Returns the nodes with generated names of the form {@code <cluster>-<datacenter>-<rack>-<n>}, where n starts at 1
+     * in each rack.
+     */
     @Override
     public List<Node> nodes(ClusterName cluster, String datacenter) {
         List<Node> nodes = new ArrayList<>();

@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A part of a cluster in one region: a Cassandra datacenter, or the brokers of a Kafka cluster there.
+ * The part of a cluster in one region: a Cassandra datacenter, or a Kafka cluster's brokers in that region.
  *
- * @param provider lower case, for example {@code aws}
- * @param region lower case, for example {@code us-east-1}
- * @param controllers of a Kafka cluster that are no brokers; empty where brokers are controllers too, or where ZooKeeper is
+ * @param provider the provider in lower case, for example {@code aws}
+ * @param region the region in lower case, for example {@code us-east-1}
+ * @param controllers the dedicated KRaft controllers; empty if the brokers are also controllers or the cluster uses
+ *     ZooKeeper
  */
 public record Datacenter(
         String name, String provider, String region, NodeLayout layout, Optional<NodeLayout> controllers) {
@@ -27,7 +28,7 @@ public record Datacenter(
         }
     }
 
-    /** One without controllers of their own. */
+    /** Creates a datacenter without dedicated controllers. */
     public Datacenter(String name, String provider, String region, NodeLayout layout) {
         this(name, provider, region, layout, Optional.empty());
     }
@@ -36,12 +37,12 @@ public record Datacenter(
         return layout.nodeCount();
     }
 
-    /** Its nodes, those that are only counted under names that stay the same from call to call. */
+    /** Returns the nodes. Nodes that are only counted get generated names, which are stable across calls. */
     public List<Node> nodes(ClusterName cluster) {
         return layout.nodes(cluster, name);
     }
 
-    /** The controllers that are no brokers, under such names too. */
+    /** Returns the dedicated controllers. Controllers that are only counted get stable generated names. */
     public List<Node> controllerNodes(ClusterName cluster) {
         return controllers
                 .map(apart -> apart.nodes(cluster, name + "-controllers"))
@@ -52,12 +53,12 @@ public record Datacenter(
         return nodes(cluster).stream().map(Node::name).toList();
     }
 
-    /** The racks' names, each once, in the inventory's order. */
+    /** Returns the distinct rack names in the inventory's order. */
     public List<String> racks() {
         return layout.racks();
     }
 
-    /** The machine type of each node for which one is named, as often as it occurs. */
+    /** Returns one machine type for each node that has one, including duplicates. */
     public Stream<String> nodeSizes() {
         return layout.nodeSizes();
     }

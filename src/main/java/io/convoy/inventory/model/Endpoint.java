@@ -32,7 +32,10 @@ public record Endpoint(String host, int port) {
         return new Endpoint(host, Integer.parseInt(matcher.group(3)));
     }
 
-    /** A name or an address; an IPv6 address always in the same spelling, that of Java and so of Cassandra. */
+    /**
+     * Validates a host name or IP address. An IPv6 address is expanded to the notation that Java, and therefore
+     * Cassandra, uses.
+     */
     public static String host(String text) {
         if (HOST.matcher(text).matches()) {
             return text;
@@ -70,7 +73,10 @@ public record Endpoint(String host, int port) {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
     }
 
-    /** Whoever writes {@code user:password@host} shall not find the password in a log. */
+    /**
+     * Quotes the text for a message, unless it might be {@code user:password@host}, whose password must not reach a
+     * log.
+     */
     private static String shown(String text) {
         return text.indexOf('@') < 0 ? Quoted.of(text) : "A text with '@'";
     }

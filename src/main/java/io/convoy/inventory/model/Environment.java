@@ -2,7 +2,7 @@ package io.convoy.inventory.model;
 
 import java.util.Locale;
 
-/** How much hangs on a cluster. */
+/** The deployment environment of a cluster, which indicates how critical it is. */
 public enum Environment {
     PRODUCTION,
     STAGING,
@@ -13,7 +13,7 @@ public enum Environment {
         return Words.oneOf(Environment.class, "an environment", text);
     }
 
-    /** As files and the API write it. */
+    /** Returns the lower-case name that files and the API use. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

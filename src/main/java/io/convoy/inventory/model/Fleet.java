@@ -5,10 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** All clusters that are kept in one inventory file, each name once. */
+/** The clusters of one inventory file. Their names are unique. */
 public record Fleet(String name, List<Cluster> clusters) {
 
-    /** The fleet of files that cannot name one, such as CSV. */
+    /** The fleet name for formats that cannot specify one, such as CSV. */
     public static final String DEFAULT_NAME = "default";
 
     public Fleet {
@@ -22,7 +22,7 @@ public record Fleet(String name, List<Cluster> clusters) {
         }
     }
 
-    /** A fleet's name follows the same rule as a cluster's. */
+    /** Returns the text if it is a valid fleet name. Fleet names follow the same rules as cluster names. */
     public static String checkedName(String text) {
         if (!ClusterName.isValid(text)) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not a valid fleet name: use a DNS label (a-z,"

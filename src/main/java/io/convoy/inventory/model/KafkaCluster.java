@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A Kafka cluster; where nobody has said who keeps its metadata, {@code metadata} is empty. */
+/**
+ * The inventory entry of a Kafka cluster. {@code metadata} is empty if the inventory does not specify ZooKeeper or
+ * KRaft.
+ */
 public record KafkaCluster(
         ClusterProfile profile,
         List<Datacenter> datacenters,
@@ -13,7 +16,9 @@ public record KafkaCluster(
         Optional<KafkaMetadata> metadata)
         implements Cluster {
 
-    /** The label that says who runs the brokers, where that is a service or an operator such as {@code strimzi}. */
+    /**
+     * The label that names the managed service or Kubernetes operator that runs the brokers, such as {@code strimzi}.
+     */
     public static final String RUN_BY = "brokers-run-by";
 
     public KafkaCluster {

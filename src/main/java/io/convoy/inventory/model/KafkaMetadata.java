@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a Kafka cluster keeps its metadata.
+ * Describes where a Kafka cluster stores its metadata.
  *
- * @param servers the ZooKeeper servers; none for KRaft
+ * @param servers the ZooKeeper servers; empty for KRaft
  * @param chroot the cluster's path in ZooKeeper, for example {@code /clicks}
- * @param sharedWith the other clusters that live in the same ZooKeeper
- * @param credentials of ZooKeeper's super user, {@code user:password}; where they are named, Convoy may change which servers vote
+ * @param sharedWith the other clusters that use the same ZooKeeper ensemble
+ * @param credentials the reference to the {@code user:password} of ZooKeeper's superuser; if present, Convoy may
+ *     reconfigure the ensemble's voters
  */
 public record KafkaMetadata(
         Mode mode,
@@ -20,7 +21,7 @@ public record KafkaMetadata(
         List<ClusterName> sharedWith,
         Optional<SecretReference> credentials) {
 
-    /** Who keeps the metadata. */
+    /** The system that stores the cluster's metadata. */
     public enum Mode {
         ZOOKEEPER,
         KRAFT
@@ -44,13 +45,13 @@ public record KafkaMetadata(
         }
     }
 
-    /** One whose super user nobody has named. */
+    /** Creates the metadata settings without ZooKeeper superuser credentials. */
     public KafkaMetadata(Mode mode, List<Endpoint> servers, Optional<String> chroot, List<ClusterName> sharedWith) {
         this(mode, servers, chroot, sharedWith, Optional.empty());
     }
 
     public static String checkedChroot(String path) {
-        // A long one would take a stack frame for each of its names.
+        // Check the length first, because the regular expression takes one stack frame per path segment.
         if (path.length() > LONGEST_CHROOT || !path.matches("(/[A-Za-z0-9._-]+)+")) {
             throw new IllegalArgumentException(Quoted.of(path) + " is not a chroot: write a path such as /clicks");
         }

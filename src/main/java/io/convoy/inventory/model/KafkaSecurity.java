@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How a client of a Kafka cluster proves who it is, and whether what is said is encrypted.
+ * The authentication and encryption settings for connections to a Kafka cluster.
  *
- * @param mechanism by which it logs in; present for protocols that log in
- * @param trustStore with the certificates that brokers are believed by; Java's own where it is absent
- * @param keyStore with the client's own certificate, where brokers ask for one
+ * @param mechanism the SASL mechanism; present if and only if the protocol uses SASL
+ * @param trustStore the certificates for verifying brokers; if empty, Java's default trust store is used
+ * @param keyStore the client certificate, for brokers that require one
  */
 public record KafkaSecurity(
         Protocol protocol, Optional<Mechanism> mechanism, Optional<Store> trustStore, Optional<Store> keyStore) {
 
-    /** Of a cluster of which nobody has said anything. */
+    /** The default settings: plaintext without authentication. */
     public static final KafkaSecurity NONE =
             new KafkaSecurity(Protocol.PLAINTEXT, Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -25,7 +25,7 @@ public record KafkaSecurity(
         }
     }
 
-    /** As Kafka's {@code security.protocol} spells them. */
+    /** The values of Kafka's {@code security.protocol}. */
     public enum Protocol {
         PLAINTEXT,
         SSL,
@@ -49,7 +49,7 @@ public record KafkaSecurity(
         }
     }
 
-    /** Those that need a user and a password. */
+    /** The supported SASL mechanisms, all of which use a user name and a password. */
     public enum Mechanism {
         PLAIN,
         SCRAM_SHA_256,
@@ -65,7 +65,7 @@ public record KafkaSecurity(
                             + " of these, or with SSL and certificates"));
         }
 
-        /** As Kafka's {@code sasl.mechanism} spells it. */
+        /** Returns the name as Kafka's {@code sasl.mechanism} spells it. */
         @Override
         public String toString() {
             return name().replace('_', '-');
@@ -73,10 +73,10 @@ public record KafkaSecurity(
     }
 
     /**
-     * A file with keys or certificates.
+     * A key store or trust store.
      *
-     * @param file PEM where its name ends so, else PKCS12 or JKS
-     * @param password that opens it, where it has one
+     * @param file the reference to the file, which is PEM if its name ends in {@code .pem}, and otherwise PKCS12 or JKS
+     * @param password the reference to the store's password, if it has one
      */
     public record Store(SecretReference file, Optional<SecretReference> password) {
 

@@ -2,7 +2,7 @@ package io.convoy.inventory.model;
 
 import java.util.Locale;
 
-/** What software a cluster runs. */
+/** The software that a cluster runs. */
 public enum Kind {
     CASSANDRA,
     KAFKA;
@@ -12,7 +12,7 @@ public enum Kind {
         return Words.oneOf(Kind.class, "a kind of cluster", text);
     }
 
-    /** As files and the API write it. */
+    /** Returns the lower-case name that files and the API use. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

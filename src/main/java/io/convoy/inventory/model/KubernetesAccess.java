@@ -5,14 +5,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where an operator's resource stands that describes a cluster on Kubernetes.
+ * The location of the custom resource that describes a cluster on Kubernetes.
  *
- * @param kubeconfig the file that says how Kubernetes is reached; absent where Convoy itself runs there
- * @param context of that file; the file's own choice where absent
- * @param namespace of the resource
+ * @param kubeconfig the reference to the kubeconfig file; empty if Convoy runs in that Kubernetes cluster itself
+ * @param context the kubeconfig context; if empty, the file's current context is used
+ * @param namespace the resource's namespace
  * @param cluster the resource's name
- * @param template a file with what a new resource shall have besides what Convoy generates, such as its storage class
- * @param standardRebuild whether new nodes choose their sources themselves, as {@code nodetool rebuild} has them do
+ * @param template the reference to a file with settings for a new resource beyond those that Convoy generates, such as
+ *     its storage class
+ * @param standardRebuild whether new nodes choose their own streaming sources, as with {@code nodetool rebuild}
  */
 public record KubernetesAccess(
         Optional<SecretReference> kubeconfig,
@@ -36,7 +37,10 @@ public record KubernetesAccess(
         }
     }
 
-    /** A reference to a file; Kubernetes' own secrets cannot tell how Kubernetes is reached. */
+    /**
+     * Returns the reference if it points to a file. A Kubernetes secret cannot hold the settings that are needed to
+     * reach Kubernetes.
+     */
     public static SecretReference file(SecretReference reference) {
         if (!reference.value().startsWith("file:")) {
             throw new IllegalArgumentException("This is a file: write file:/path");
@@ -44,7 +48,10 @@ public record KubernetesAccess(
         return reference;
     }
 
-    /** Cloud providers name contexts in ways of their own, as in {@code arn:aws:eks:us-east-1:123:cluster/old}. */
+    /**
+     * Validates the name of a kubeconfig context. The check is lenient, because cloud providers use names such as
+     * {@code arn:aws:eks:us-east-1:123:cluster/old}.
+     */
     public static String context(String text) {
         if (!CONTEXT.matcher(text).matches()) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not a context of a kubeconfig");
@@ -52,7 +59,7 @@ public record KubernetesAccess(
         return text;
     }
 
-    /** A name that Kubernetes allows for namespaces, and K8ssandra for clusters. */
+    /** Validates a name by the rules for Kubernetes namespaces and K8ssandra clusters. */
     public static String label(String text) {
         if (!LABEL.matcher(text).matches()) {
             throw new IllegalArgumentException(
@@ -61,7 +68,7 @@ public record KubernetesAccess(
         return text;
     }
 
-    /** The same Kubernetes cluster and namespace, reached in the same way. */
+    /** Returns whether both use the same kubeconfig, context and namespace. */
     public boolean isSamePlace(KubernetesAccess other) {
         return kubeconfig.equals(other.kubeconfig)
                 && context.equals(other.context)

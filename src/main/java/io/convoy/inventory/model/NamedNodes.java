@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Nodes that are known one by one. */
+/** A node layout that lists each node by name. */
 public record NamedNodes(List<Node> nodes) implements NodeLayout {
 
     public NamedNodes {

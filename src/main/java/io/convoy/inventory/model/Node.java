@@ -3,10 +3,10 @@ package io.convoy.inventory.model;
 import java.util.Optional;
 
 /**
- * One node.
+ * One node of a cluster in the inventory.
  *
- * @param name unique in its cluster
- * @param address IP address or host name, where it is known already
+ * @param name the node's name, unique within its cluster
+ * @param address the IP address or host name, if it is already known
  * @param rack the rack or availability zone
  * @param nodeSize the machine type, for example {@code r6g.xlarge}
  */

@@ -2,7 +2,7 @@ package io.convoy.inventory.model;
 
 import java.util.Optional;
 
-/** Whose cluster it is and how to reach them. */
+/** The team that owns a cluster, and how to contact it. */
 public record Owner(Optional<String> team, Optional<String> contact) {
 
     public static final Owner UNKNOWN = new Owner(Optional.empty(), Optional.empty());

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A cluster's place among its company's others.
+ * The organisational attributes of a cluster.
  *
- * @param tier a free word for waves and limits; {@value #DEFAULT_TIER} where nothing is said
- * @param labels in the order of their keys
+ * @param tier a free-form name by which waves and limits can select clusters; {@value #DEFAULT_TIER} by default
+ * @param labels the labels, sorted by key
  */
 public record Ownership(Environment environment, String tier, Owner owner, Map<String, String> labels) {
 

@@ -8,11 +8,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What the operator has chosen for a cluster's new nodes.
+ * The operator's choices for a cluster's new nodes.
  *
- * @param provisioner the name of a provisioner in the server's configuration; the server's default where empty
- * @param version of the software on the new nodes; the source's where empty
- * @param settings the software's own keys that differ from the source on purpose; nested keys are joined by dots
+ * @param provisioner the name of a provisioner in the server's configuration; if empty, the server's default is used
+ * @param version the software version of the new nodes; if empty, the source's version is used
+ * @param settings the Cassandra or Kafka settings that deliberately differ from the source; nested keys are joined by
+ *     dots
  */
 public record Provisioning(Optional<String> provisioner, Optional<String> version, Map<String, String> settings) {
 
@@ -21,7 +22,10 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
     /** Marks the settings of a Kafka cluster that are meant for its new ZooKeeper servers. */
     public static final String ZOOKEEPER_PREFIX = "zoo.cfg/";
 
-    /** A reference in a value. Convoy never resolves it; the provisioner or the operator does, on the node. */
+    /**
+     * Matches a secret reference in a value. Convoy never resolves it; the provisioner or the operator does so on the
+     * node.
+     */
     public static final Pattern SECRET_REFERENCE =
             Pattern.compile("\\$\\{(env:[A-Za-z_][A-Za-z0-9_]*|file:/[^}\\p{Cntrl}]+)}");
 
@@ -35,19 +39,19 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** The cluster's choices; the defaults for a cluster without a target. */
+    /** Returns the choices in the cluster's target, or the defaults if it has no target. */
     public static Provisioning of(Cluster cluster) {
         return cluster.target().map(Target::provisioning).orElse(DEFAULT);
     }
 
-    /** The settings for {@code cassandra.yaml} or {@code server.properties}. */
+    /** Returns the settings for {@code cassandra.yaml} or {@code server.properties}. */
     public Map<String, String> serverSettings() {
         Map<String, String> selected = new TreeMap<>(settings);
         selected.keySet().removeIf(key -> key.startsWith(ZOOKEEPER_PREFIX));
         return selected;
     }
 
-    /** The settings for {@code zoo.cfg}, without their prefix. */
+    /** Returns the settings for {@code zoo.cfg}, without their prefix. */
     public Map<String, String> zooKeeperSettings() {
         Map<String, String> selected = new TreeMap<>();
         settings.forEach((key, value) -> {
@@ -58,12 +62,15 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
         return selected;
     }
 
-    /** Whether the value of this setting is, or contains, a password or a key. */
+    /** Returns whether the value of this setting is, or contains, a password or a key. */
     public static boolean isSecret(String key) {
         return SECRET_KEY.matcher(key).matches();
     }
 
-    /** The reference that an order holds for a secret of the source: {@code ${env:SSL_KEY_PASSWORD}} for {@code ssl.key.password}. */
+    /**
+     * Returns the reference that replaces a secret of the source in a node order, for example {@code
+     * ${env:SSL_KEY_PASSWORD}} for {@code ssl.key.password}.
+     */
     public static String secretPlaceholder(String key) {
         return "${env:" + key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_") + "}";
     }

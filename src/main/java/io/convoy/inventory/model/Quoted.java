@@ -1,6 +1,6 @@
 package io.convoy.inventory.model;
 
-/** Somebody's text as a message repeats it: in quotes, on one line and not at any length. */
+/** Quotes user input for an error message: in single quotes, on one line, and truncated to 80 characters. */
 public final class Quoted {
 
     private static final int LONGEST = 80;

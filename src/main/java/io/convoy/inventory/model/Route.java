@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How Convoy gets to the nodes of a Cassandra cluster.
+ * The TLS settings and address translation with which Convoy connects to the nodes of a Cassandra cluster.
  *
- * @param tls how CQL is encrypted; empty where it is not
- * @param translated addresses as Convoy reaches them, by those that the nodes give each other: a whole one, or the beginning of many,
- *     as in {@code 10.1.}
+ * @param tls the TLS settings for CQL; empty if CQL is not encrypted
+ * @param translated maps an address that the nodes use among themselves to the one that Convoy can reach; an entry may
+ *     also map a prefix, such as {@code 10.1.}
  */
 public record Route(Optional<Tls> tls, Map<String, String> translated) {
 
-    /** To the addresses that the nodes name, unencrypted. */
+    /** Unencrypted connections to the addresses that the nodes advertise. */
     public static final Route PLAIN = new Route(Optional.empty(), Map.of());
 
     public Route {
@@ -25,15 +25,18 @@ public record Route(Optional<Tls> tls, Map<String, String> translated) {
     }
 
     /**
-     * Encryption of one kind of connection.
+     * The TLS settings for one kind of connection, CQL or JMX.
      *
-     * @param trustStore with the certificates that nodes are believed by; where absent, Java's own
-     * @param keyStore with Convoy's own certificate, where nodes ask for one
-     * @param checksNames whether a node's certificate has to name the node's address
+     * @param trustStore the certificates for verifying nodes; if empty, Java's default trust store is used
+     * @param keyStore Convoy's client certificate, for nodes that require one
+     * @param checksNames whether a node's certificate must match the node's address
      */
     public record Tls(Optional<Store> trustStore, Optional<Store> keyStore, boolean checksNames) {
 
-        /** With the stores of other connections to the same nodes where it has none of its own. */
+        /**
+         * Returns these settings with each missing store taken from the settings of another connection to the same
+         * nodes.
+         */
         public Tls orStoresOf(Optional<Tls> others) {
             return new Tls(
                     trustStore.or(() -> others.flatMap(Tls::trustStore)),
@@ -42,7 +45,7 @@ public record Route(Optional<Tls> tls, Map<String, String> translated) {
         }
     }
 
-    /** Where Convoy reaches the node that others know by this address. */
+    /** Returns the address at which Convoy reaches the node that advertises the given address. */
     public String to(String address) {
         String whole = translated.get(address);
         return whole != null
@@ -58,8 +61,8 @@ public record Route(Optional<Tls> tls, Map<String, String> translated) {
     private static String address(String address, String other) {
         if (isBeginning(address) != isBeginning(other)) {
             throw new IllegalArgumentException(
-                    "An address is translated into an address, and a beginning such as '10.1.'"
-                            + " into another beginning: correct " + Quoted.of(address + ": " + other));
+                    "An address is translated into an address, and a prefix such as '10.1.'"
+                            + " into another prefix: correct " + Quoted.of(address + ": " + other));
         }
         return isBeginning(address) ? address : Endpoint.host(address);
     }

@@ -15,20 +15,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What shall become of a cluster.
+ * The {@code target} section of a cluster, which describes where and how it is to be migrated.
  *
  * @param strategy the planner's name, for example {@code cassandra-add-datacenter}
- * @param datacenters to be made; empty where the strategy needs none
- * @param cutover how the clients learn to go to the new nodes
- * @param throttle what each old broker or node may spend on copies, in a second; no other limit than its own where it is absent
- * @param canaryTopic where Convoy writes records of its own while partitions move, to feel what producers feel; Kafka only
- * @param zookeeperServers where the metadata of a Kafka cluster that keeps it in ZooKeeper goes; empty for all others
- * @param access how the new cluster of a Kafka cluster that is not moved as one is reached; as the old one where it is absent
- * @param clients what only people know of the clients; all but the quiet time is for Kafka only
- * @param keyspaces those of which the owners want something special; Cassandra only
- * @param mirrorWorkers how many processes share the work of MirrorMaker, where that copies; Kafka only
- * @param provisioning who starts the new nodes, and how they differ from the old ones
- * @param waivers the reason for each client, group or table that checks leave out, by its name, for example {@code group:reports}
+ * @param datacenters the datacenters to create; empty if the strategy needs none
+ * @param cutover how the switch of the clients to the new nodes is requested and confirmed
+ * @param throttle the bytes per second that each old broker or node may spend on copying; if empty, only its own limit
+ *     applies
+ * @param canaryTopic the topic to which Convoy writes probe records during reassignment, to measure the impact on
+ *     producers; Kafka only
+ * @param zookeeperServers the new ensemble of a Kafka cluster that uses ZooKeeper; empty for all other clusters
+ * @param access the connection settings of the new cluster, if the migration creates a second one; if empty, those of
+ *     the source apply
+ * @param clients the operator's statements about the clients; all but the quiet period are for Kafka only
+ * @param keyspaces the keyspaces that need non-default options; Cassandra only
+ * @param mirrorWorkers the number of MirrorMaker processes, if the strategy mirrors; Kafka only
+ * @param provisioning which provisioner creates the new nodes, and how they differ from the old ones
+ * @param waivers the reason for each client, group or table that checks skip, keyed by a name such as {@code
+ *     group:reports}
  */
 public record Target(
         String strategy,
@@ -44,7 +48,7 @@ public record Target(
         Provisioning provisioning,
         Map<String, String> waivers) {
 
-    /** Stands for the strategy that Convoy proposes when it has looked at a Kafka cluster. */
+    /** The placeholder strategy that lets Convoy choose a strategy after it has inspected the Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
 
     public Target {
@@ -55,7 +59,7 @@ public record Target(
         waivers = Collections.unmodifiableMap(new TreeMap<>(waivers));
     }
 
-    /** One that says nothing of keyspaces, nor of MirrorMaker. */
+    /** Creates a target without keyspace options, MirrorMaker workers, provisioning choices or waivers. */
     public Target(
             String strategy,
             List<TargetDatacenter> datacenters,
@@ -80,7 +84,7 @@ public record Target(
                 Map.of());
     }
 
-    /** One of which nothing is said that only Kafka needs. */
+    /** Creates a target with defaults for everything but the strategy, the datacenters and the cutover. */
     public Target(String strategy, List<TargetDatacenter> datacenters, Optional<Cutover> cutover) {
         this(
                 strategy,
@@ -93,7 +97,7 @@ public record Target(
                 Clients.UNKNOWN);
     }
 
-    /** The same target with other choices for its new nodes. */
+    /** Returns a copy of this target with different choices for its new nodes. */
     public Target with(Provisioning chosen) {
         return new Target(
                 strategy,
@@ -110,7 +114,7 @@ public record Target(
                 waivers);
     }
 
-    /** The same target with other waivers. */
+    /** Returns a copy of this target with different waivers. */
     public Target withWaivers(Map<String, String> reasons) {
         return new Target(
                 strategy,
@@ -128,13 +132,13 @@ public record Target(
     }
 
     /**
-     * What only people know of a cluster's clients; empty where nobody has said.
+     * Properties of a cluster's clients that Convoy cannot observe. Each is empty unless the operator has stated it.
      *
-     * @param orderMatters whether the order of records has to survive the move
-     * @param consumersReadBoth whether consumers can read two clusters at a time
-     * @param clientsReachBoth whether clients reach the networks of both sides
-     * @param prefixedTopics whether they expect copied topics under names that begin with the source's
-     * @param quiet how long none of them may be seen at nodes that are to be given up
+     * @param orderMatters whether the order of records must be preserved across the migration
+     * @param consumersReadBoth whether consumers can read from two clusters at the same time
+     * @param clientsReachBoth whether clients can reach both the source and the target network
+     * @param prefixedTopics whether consumers expect mirrored topics under names prefixed with the source's name
+     * @param quiet how long the old nodes must see no client before they are retired
      */
     public record Clients(
             Optional<Boolean> orderMatters,
@@ -148,11 +152,11 @@ public record Target(
     }
 
     /**
-     * What is wanted of one keyspace of a Cassandra cluster.
+     * The migration options for one keyspace of a Cassandra cluster.
      *
-     * @param replicas in each new datacenter; as many as in the old one where it is empty
-     * @param percent how much of it is compared; all where it is empty
-     * @param first whether it is copied and compared before the others are touched
+     * @param replicas the replication factor in each new datacenter; if empty, that of the old datacenter
+     * @param percent the percentage of the data that is compared; if empty, all of it
+     * @param first whether the keyspace is copied and compared before any other
      */
     public record KeyspaceWish(String name, Optional<Integer> replicas, Optional<Integer> percent, boolean first) {
         public KeyspaceWish {
@@ -161,29 +165,32 @@ public record Target(
                 throw new IllegalArgumentException("A keyspace has one replica at least");
             }
             if (percent.filter(part -> part < 1 || part > 100).isPresent()) {
-                throw new IllegalArgumentException("Of a keyspace 1 to 100 percent can be compared");
+                throw new IllegalArgumentException("The share of a keyspace to compare must be 1 to 100 percent");
             }
         }
     }
 
-    /** A datacenter to be made, and the present one in whose place it comes. */
+    /** A datacenter to be created, with the name of the current datacenter that it replaces, if any. */
     public record TargetDatacenter(Datacenter datacenter, Optional<String> replaces) {}
 
-    /** A person confirms the cutover, or a webhook does. */
+    /** The way in which the cutover is confirmed: by the webhook if there is one, or else by an operator at a gate. */
     public record Cutover(Optional<Webhook> webhook) {
 
         public static final Cutover GATE = new Cutover(Optional.empty());
     }
 
     /**
-     * The customer's own automation.
+     * A webhook of the customer's own automation.
      *
-     * @param url it may hold a token, so only a reference is kept
-     * @param secret of the keys with which Convoy signs; the server's own where empty
+     * @param url the reference to the URL, which is not stored itself because it may contain a token
+     * @param secret the reference to the signing keys; if empty, the server's own keys are used
      */
     public record Webhook(SecretReference url, Optional<SecretReference> secret) {}
 
-    /** What must hold between a target and the datacenters of its cluster; importers find the same earlier and can say in which line. */
+    /**
+     * Checks the invariants between a target and its cluster's datacenters. The importers check the same rules earlier,
+     * where they can report line numbers.
+     */
     static final class Consistency {
 
         private Consistency() {}
@@ -201,7 +208,7 @@ public record Target(
             }
         }
 
-        /** Only Kafka has controllers. */
+        /** Rejects dedicated controllers, which only Kafka clusters can have. */
         static void checkNoControllers(List<Datacenter> datacenters, Optional<Target> target) {
             Stream.concat(
                             datacenters.stream(),

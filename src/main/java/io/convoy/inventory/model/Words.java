@@ -8,7 +8,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the short texts of an inventory may look like. */
+/**
+ * Validates and parses the scalar values of an inventory. Invalid text causes an {@link IllegalArgumentException} whose
+ * message is meant for the operator.
+ */
 public final class Words {
 
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?");
@@ -17,17 +20,17 @@ public final class Words {
 
     private Words() {}
 
-    /** A name of a datacenter, rack, node, machine type, tier or strategy. */
+    /** Validates the name of a datacenter, rack, node, machine type, tier or strategy. */
     public static String word(String text) {
         return matching(WORD, text, "letters, digits and '.', '_', '-' inside, at most 128 characters");
     }
 
-    /** A provider or region: limits and holds compare them, so there is one spelling only. */
+    /** Validates a provider or region. These must be in lower case, because limits and holds compare them exactly. */
     static String lowerCaseWord(String text) {
         return matching(LOWER_CASE_WORD, text, "a-z, 0-9 and '.', '_', '-' inside, at most 128 characters");
     }
 
-    /** The same, in whatever case a file spells it. */
+    /** Converts a provider or region to lower case and validates it. */
     public static String loweredWord(String text) {
         return lowerCaseWord(text.toLowerCase(Locale.ROOT));
     }
@@ -43,7 +46,7 @@ public final class Words {
         return text.equals("true");
     }
 
-    /** As {@code 90s}, {@code 5m} or {@code 1h}, and no less than the shortest. */
+    /** Parses a duration such as {@code 90s}, {@code 5m} or {@code 1h}, and rejects one below the minimum. */
     public static Duration duration(String text, Duration shortest) {
         Duration duration = duration(text);
         if (duration.compareTo(shortest) < 0) {

@@ -1,4 +1,4 @@
-/** The clusters of a fleet, as values. Everybody may know these values. */
+/** The immutable value types that describe a fleet's clusters. Any package may depend on them. */
 @NullMarked
 package io.convoy.inventory.model;
 

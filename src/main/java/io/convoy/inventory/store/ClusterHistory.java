@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** What imports have changed about each cluster. */
+/** Stores the history of the changes that imports have made to each cluster. */
 @ApplicationScoped
 public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, UUID> {
 
@@ -25,10 +25,15 @@ public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, U
         this.clock = clock;
     }
 
-    /** What one import has changed, each fact as in {@code version: 4.1.9 → 4.1.10}. */
+    /**
+     * The changes that one import made to a cluster.
+     *
+     * @param by the name of the actor who imported
+     * @param facts one line per changed field, as in {@code version: 4.1.9 → 4.1.10}
+     */
     public record ImportedChange(Instant at, String by, List<String> facts) {}
 
-    /** The last {@value #LISTED}, the newest first. */
+    /** Returns the cluster's last {@value #MAX_LISTED_CHANGES} changes, newest first. */
     @Transactional
     public List<ImportedChange> of(ClusterName cluster) {
         return find("cluster = ?1 order by at desc", cluster.value()).page(0, LISTED).list().stream()
@@ -36,7 +41,7 @@ public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, U
                 .toList();
     }
 
-    /** In the import's transaction. */
+    /** Records a change to a cluster. Call this within the import's transaction. */
     void note(InventoryImport.ChangedCluster changed, Actor by) {
         int more = changed.facts().size() - MOST_FACTS;
         ClusterChangeRow row = new ClusterChangeRow();

@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Which clusters somebody asks for; what is empty admits all.
+ * A filter for the inventory's clusters. An empty criterion matches every cluster.
  *
- * @param provider of any of its datacenters
- * @param region of any of its datacenters; together with a provider, of the same one
- * @param text a part of the name, tier, version, owner, strategy or a label
+ * @param provider the provider of at least one datacenter
+ * @param region the region of at least one datacenter; if a provider is given too, both must match the same datacenter
+ * @param text a substring of the name, tier, version, owner, strategy or a label's value
  */
 public record ClusterQuery(
         Optional<Kind> kind, Optional<String> provider, Optional<String> region, Optional<String> text)

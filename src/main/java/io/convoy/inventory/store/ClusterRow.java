@@ -8,7 +8,7 @@ import jakarta.persistence.Version;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster as it is stored. */
+/** A row of the {@code cluster} table. */
 @Entity
 @Table(name = "cluster")
 class ClusterRow {
@@ -22,19 +22,19 @@ class ClusterRow {
     @Column(nullable = false)
     String kind;
 
-    /** The canonical JSON form: its bytes give the digest, so it is kept as text. */
+    /** The cluster's canonical JSON. It is stored as text, because the digest depends on its exact bytes. */
     @Column(nullable = false)
     String document;
 
     @Column(nullable = false)
     String digest;
 
-    /** The document from before the cluster's last move; null if it has not moved, or has a new target. */
+    /** The document from before the cluster's last migration; null if it has not been migrated, or has a new target. */
     @Column(name = "moved_from")
     @Nullable
     String movedFrom;
 
-    /** The strategy of that move. */
+    /** The strategy of the cluster's last migration. */
     @Column(name = "moved_by")
     @Nullable
     String movedBy;

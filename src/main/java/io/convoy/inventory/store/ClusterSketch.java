@@ -5,7 +5,10 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Counted;
 import java.util.stream.Collectors;
 
-/** A cluster in a few words, for lists of what comes and goes: {@code cassandra 4.1.10, 12 nodes in aws/us-east-1}. */
+/**
+ * Summarizes a cluster in one line for the lists of added and removed clusters, as in {@code cassandra 4.1.10, 12 nodes
+ * in aws/us-east-1}.
+ */
 final class ClusterSketch {
 
     private ClusterSketch() {}
@@ -19,7 +22,7 @@ final class ClusterSketch {
                 + places + cluster.dataSize().map(size -> ", " + size).orElse("");
     }
 
-    /** Of one that is stored, readable or not. */
+    /** Summarizes a stored cluster, or returns "cannot be read" if its document is corrupt. */
     static String of(ClusterDocument document) {
         try {
             return of(document.cluster());

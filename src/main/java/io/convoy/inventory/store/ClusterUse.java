@@ -3,9 +3,9 @@ package io.convoy.inventory.store;
 import io.convoy.base.ClusterName;
 import java.util.Optional;
 
-/** Who needs clusters to stay in the inventory as they are. */
+/** Implemented by components that need certain clusters to stay unchanged in the inventory. */
 public interface ClusterUse {
 
-    /** What a cluster is needed for, as in "run 1234 is moving it"; empty where nothing needs it. */
+    /** Describes what the cluster is in use for, as in "run 1234 is moving it"; empty if it is not in use. */
     Optional<String> of(ClusterName cluster);
 }

@@ -22,25 +22,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A move that has succeeded.
+ * A migration that has succeeded, from which the cluster's new inventory entry is derived.
  *
  * @param before the cluster as it was planned, with its target
- * @param strategy the one that was used, also where the inventory left the choice to Convoy
+ * @param strategy the strategy that was used, even if the inventory left the choice to Convoy
  */
 record CompletedMove(Cluster before, String strategy) {
 
-    /** These found a new Kafka cluster, which runs on KRaft. */
+    /** The strategies that create a new Kafka cluster, which always uses KRaft. */
     private static final Set<String> TWO_CLUSTER_STRATEGIES = Set.of("kafka-mirror-maker", "kafka-drain-out");
 
-    /** Whether the move has changed where the cluster's nodes are. */
+    /** Returns whether the migration has changed the cluster's nodes. */
     boolean hasNewNodes() {
         return !targets(before).isEmpty();
     }
 
     /**
-     * The cluster as it stands now, without a target.
+     * Returns the cluster as it is after the migration, without a target.
      *
-     * @param observedAddresses of its members, for nodes whose addresses the inventory does not name
+     * @param observedAddresses the addresses of the cluster's members, used if the inventory names no node addresses
      */
     Cluster after(List<String> observedAddresses) {
         Target target = before.target().orElseThrow();
@@ -62,7 +62,10 @@ record CompletedMove(Cluster before, String strategy) {
                         new KafkaCluster(profile, datacenters, access, Optional.empty(), metadataAfter(kafka, target)));
     }
 
-    /** The cluster's places and target from before the move, with the owner, tier and labels that it has now. */
+    /**
+     * Returns the cluster with its datacenters and target from before the migration, but with its current owner, tier
+     * and labels.
+     */
     Cluster asPlanned(Cluster current) {
         ClusterProfile profile = new ClusterProfile(
                 before.name(), before.version(), current.profile().standing(), current.dataSize());
@@ -73,9 +76,10 @@ record CompletedMove(Cluster before, String strategy) {
     }
 
     /**
-     * Recognises a file that was not updated after the move: it has the old datacenters, and the same target or none.
+     * Recognises a file that was not updated after the migration: it has the old datacenters, and the same target or
+     * none.
      *
-     * @return the same move, with everything else as the file has it
+     * @return this migration with all other values taken from the file; empty if the file is not stale
      */
     Optional<CompletedMove> restatedBy(Cluster imported) {
         boolean isOldSide = imported.kind() == before.kind()
@@ -92,7 +96,10 @@ record CompletedMove(Cluster before, String strategy) {
                 : Optional.empty();
     }
 
-    /** A Kafka cluster always leaves a datacenter: its first one, unless the target names another. */
+    /**
+     * Returns whether the migration has retired the datacenter. A Kafka cluster always leaves one: its first, unless
+     * the target names another.
+     */
     private boolean isRetired(Datacenter datacenter) {
         Optional<String> implied = before.kind() == Kind.KAFKA
                 ? Optional.of(before.datacenters().get(0).name())
@@ -141,7 +148,10 @@ record CompletedMove(Cluster before, String strategy) {
                 .toList();
     }
 
-    /** The new K8ssandraCluster has joined the old one's ring, so the same logins hold. Its pods' addresses are looked up. */
+    /**
+     * Fills the target's missing access settings from the source. The new K8ssandraCluster has joined the old ring, so
+     * the same logins are valid. Its pods' addresses are looked up in Kubernetes.
+     */
     private Access completeWithOldLogins(Access own) {
         return before.access()
                 .map(old -> new Access(

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The cluster table as an import sees it; every statement serves many clusters. */
+/** Reads and writes the cluster table in bulk, on behalf of an import. */
 @ApplicationScoped
 @Transactional(TxType.MANDATORY)
 class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
@@ -36,7 +36,7 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
         this.clock = clock;
     }
 
-    /** Lets one import write at a time; readers go on. */
+    /** Locks the cluster table against other writers until the transaction ends. Readers are not blocked. */
     void lock() {
         getEntityManager()
                 .createNativeQuery("lock table cluster in share row exclusive mode")
@@ -52,7 +52,7 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
                 .toList();
     }
 
-    /** Those of the clusters that are stored, and can be read. */
+    /** Returns the stored versions of the fleet's clusters, omitting those that are not stored or cannot be read. */
     Map<ClusterName, Cluster> known(Fleet fleet) {
         List<ClusterRow> stored = new ArrayList<>(rows(fleet.clusters().stream()
                         .map(cluster -> cluster.name().value())
@@ -65,7 +65,7 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
                 .collect(Collectors.toMap(Cluster::name, cluster -> cluster));
     }
 
-    /** Which facts of the changed clusters are new. */
+    /** Compares each changed cluster with its stored version and returns the fields that differ. */
     List<ChangedCluster> changes(FleetUpdate update) {
         Map<String, ClusterRow> rows = rows(names(update.changed()));
         List<ChangedCluster> changes = new ArrayList<>();
@@ -76,7 +76,7 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
         return changes;
     }
 
-    /** What these clusters are, in a few words each. */
+    /** Returns a one-line summary of each of these stored clusters. */
     Map<ClusterName, String> sketches(List<ClusterName> clusters) {
         Map<ClusterName, String> sketches = new TreeMap<>();
         rows(clusters.stream().map(ClusterName::value).toList())

@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What has to be written so that the stored fleet equals a file's.
+ * The writes that make the stored fleet equal to an imported one.
  *
- * @param gone clusters of the fleet that the file does not name
+ * @param missing the stored clusters of the fleet that the file does not name
+ * @param unchanged the number of clusters that need no write
  */
 record FleetUpdate(String fleet, List<Draft> added, List<Draft> changed, List<ClusterName> gone, int unchanged) {
 
-    /** A cluster of the file, ready to be stored. */
+    /** A cluster from the file, serialized and ready to be stored. */
     record Draft(Cluster cluster, ClusterDocument document, Digest digest) {
 
         static Draft of(Cluster cluster) {
@@ -32,7 +33,10 @@ record FleetUpdate(String fleet, List<Draft> added, List<Draft> changed, List<Cl
         }
     }
 
-    /** A cluster of the store, as far as the comparison needs it; its digest as it stands there, be it one or not. */
+    /**
+     * The part of a stored cluster that the comparison needs. The digest is the raw column value, which may be
+     * malformed.
+     */
     record Stored(ClusterName name, String fleet, String digest) {}
 
     FleetUpdate {
@@ -41,7 +45,7 @@ record FleetUpdate(String fleet, List<Draft> added, List<Draft> changed, List<Cl
         gone = List.copyOf(gone);
     }
 
-    /** Compares by digests; refuses a file that names a cluster of another fleet. */
+    /** Compares the stored and imported clusters by digest. Rejects a file that names a cluster of another fleet. */
     static FleetUpdate between(List<Stored> stored, Fleet fleet) {
         Map<ClusterName, Stored> left = new LinkedHashMap<>();
         stored.forEach(cluster -> left.put(cluster.name(), cluster));
@@ -65,7 +69,7 @@ record FleetUpdate(String fleet, List<Draft> added, List<Draft> changed, List<Cl
         return new FleetUpdate(fleet.name(), added, changed, gone, unchanged);
     }
 
-    /** How many clusters the fleet has before. */
+    /** Returns the number of clusters that the fleet has before the update. */
     int before() {
         return changed.size() + unchanged + gone.size();
     }

@@ -10,15 +10,18 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Keeps an import from taking away, or turning round, a cluster that is being moved. Pure. */
+/**
+ * Prevents an import from removing a cluster that is being migrated, or from changing its nodes or target. It performs
+ * no I/O.
+ */
 final class ImportVeto {
 
     private ImportVeto() {}
 
     /**
-     * Refuses an import that would hurt.
+     * Rejects the import if it would remove or redirect a cluster that is in use.
      *
-     * @param use what a cluster is needed for
+     * @param findUsage describes what a cluster is in use for; returns empty if it is not in use
      */
     static void check(InventoryImport result, Function<ClusterName, Optional<String>> use) {
         List<Problem> problems = new ArrayList<>();
@@ -40,7 +43,10 @@ final class ImportVeto {
         return result.removed().contains(name) ? "removed" : "given other nodes or another target";
     }
 
-    /** Owners, labels and ways in may change while a cluster moves. */
+    /**
+     * Returns whether the change affects the datacenters or the target. Owners, labels and access settings may change
+     * during a migration.
+     */
     private static boolean isMovedElsewhere(ChangedCluster changed) {
         return changed.facts().stream()
                 .anyMatch(fact ->

@@ -4,11 +4,11 @@ import io.quarkus.runtime.configuration.MemorySize;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** Settings of the inventory. */
+/** The server's settings for inventory imports. */
 @ConfigMapping(prefix = "convoy.inventory")
 interface InventoryConfig {
 
-    /** The largest file that is imported; the default holds some ten thousand clusters. */
+    /** The maximum size of an imported file. The default is enough for roughly ten thousand clusters. */
     @WithDefault("16M")
     MemorySize maxFileSize();
 }

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an import did, or would do.
+ * The result of an import or of its dry run.
  *
- * @param fleet whose file it was
- * @param added clusters that were not stored
- * @param changed clusters of which some facts are new
- * @param removed clusters of the fleet that are no longer in the file, where removing was wished
- * @param missing such clusters where it was not: they stay
- * @param unchanged how many stay as they are
- * @param facts what the added, removed and missing ones are, in a few words each
- * @param report what was made of the files
- * @param dryRun whether nothing was stored
+ * @param fleet the name of the imported fleet
+ * @param added the clusters that were not stored before
+ * @param changed the stored clusters in which at least one field changed
+ * @param removed the stored clusters that are no longer in the file, if removal was requested
+ * @param missing the stored clusters that are no longer in the file but are kept, because removal was not requested
+ * @param unchanged the number of clusters that stay as they are
+ * @param facts a one-line summary of each added, removed and missing cluster
+ * @param report how the files were interpreted
+ * @param dryRun true if nothing was stored
  */
 public record InventoryImport(
         String fleet,
@@ -38,7 +38,7 @@ public record InventoryImport(
         facts = Map.copyOf(facts);
     }
 
-    /** A cluster and which of its facts are new. */
+    /** A changed cluster with the fields that differ. */
     public record ChangedCluster(ClusterName name, List<FieldChange> facts) {
 
         public ChangedCluster {

@@ -28,9 +28,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Brings a file into the stored fleet: all of it in one transaction, or none. What the file does not name stays, unless its
- * removal is wished; so does what people have said of a cluster and the file's form cannot say. A file that changes nothing writes
- * nothing, not even to the audit log.
+ * Imports files into the stored inventory, atomically in one transaction.
+ *
+ * <p>Clusters that the files do not name are kept, unless their removal is requested. Stored values that the files'
+ * format cannot express are kept too. An import that changes nothing writes nothing, not even an audit entry.
  */
 @ApplicationScoped
 public class InventoryImports {
@@ -58,29 +59,31 @@ public class InventoryImports {
     }
 
     /**
-     * Says what an import would do; does not ask for a second word.
+     * Returns what an import would do, without storing anything. Unlike a real import, it needs no confirmation for a
+     * large removal.
      *
-     * @param fleet for files that cannot name their fleet, which are all but Convoy's own; {@value Fleet#DEFAULT_NAME} when empty
+     * @param fleetName the fleet's name for formats that cannot specify one, which is all but the native format;
+     *     {@value Fleet#DEFAULT_NAME} if empty
      */
     @Transactional
     public InventoryImport preview(Sources sources, Optional<String> fleet, Removal removal) {
         return result(reading(sources, fleet), removal, true);
     }
 
-    /** What an import would read, and nothing of what is stored. */
+    /** Parses the files into a fleet, without merging it with the stored inventory. */
     public Fleet read(Sources sources, Optional<String> fleet) {
         return reading(sources, fleet).fleet();
     }
 
     /**
-     * Imports files.
+     * Imports the files.
      *
-     * @throws io.convoy.base.Refusal with every problem of the files; for a cluster that is being moved and would be removed or
-     *     given other nodes; and where more would be removed than was confirmed. Nothing is stored then
+     * @throws io.convoy.base.Refusal if the files have problems, if a cluster under migration would be removed or get
+     *     different nodes, or if a large removal was not confirmed; nothing is stored in these cases
      */
     @Transactional
     public InventoryImport run(Actor actor, Sources sources, Optional<String> fleet, Removal removal) {
-        // Before the lock: reading may take as long as a file is large.
+        // Parse before taking the lock, because a large file takes a long time.
         Reading reading = reading(sources, fleet);
         rows.lock();
         Reconciled reconciled = reconcile(reading);
@@ -97,7 +100,7 @@ public class InventoryImports {
         return result;
     }
 
-    /** Imports a file of a known form and removes nothing. */
+    /** Imports one file of a known format, without removing any cluster. */
     @Transactional
     public InventoryImport run(Actor actor, ImportFormat format, byte[] file, Optional<String> fleet) {
         return run(actor, Sources.of(file, format), fleet, Removal.NONE);

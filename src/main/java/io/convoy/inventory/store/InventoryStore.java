@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hibernate.jpa.HibernateHints;
 
-/** The clusters that were imported. One that cannot be read is left out of every answer, and named by {@link #unreadable}. */
+/**
+ * Reads the imported clusters from the database. A cluster that cannot be parsed is omitted from all results and
+ * reported by {@link #unreadable}.
+ */
 @ApplicationScoped
 public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>, UnreadableRows {
 
@@ -31,7 +34,7 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
     private final ParsedClusters parsed = new ParsedClusters();
     private volatile Unread unread = new Unread(-1, List.of());
 
-    /** Those of one version of the inventory: whoever probes asks often. */
+    /** The unreadable clusters of one inventory version. They are cached because health probes ask for them often. */
     private record Unread(long version, List<Unreadable> clusters) {}
 
     private record ClusterText(String name, String fleet, String document, String digest, Instant importedAt) {}
@@ -46,7 +49,7 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
         return sifted(name).read().stream().findFirst();
     }
 
-    /** The stored cluster, or the refusal that there is none. */
+    /** Returns the stored cluster, or throws a {@code Refusal} if it does not exist or cannot be read. */
     @Transactional
     public StoredCluster get(ClusterName name) {
         Sifted<StoredCluster> found = sifted(name);
@@ -57,13 +60,13 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
         return found.read().stream().findFirst().orElseThrow(() -> unknown(name.value()));
     }
 
-    /** That there is no such cluster. */
+    /** Returns the "not found" error for an unknown cluster. */
     public static Refusal unknown(String name) {
         return Refusal.notFound(
                 "There is no cluster '" + name + "': ./convoy get clusters lists those that were imported");
     }
 
-    /** All clusters, in the order of their names. */
+    /** Returns all clusters, sorted by name. */
     @Transactional
     public List<Cluster> all() {
         return allStored().stream().map(StoredCluster::cluster).toList();
@@ -87,7 +90,8 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
     }
 
     private Sifted<StoredCluster> sifted() {
-        // Not as entities, of which each document would be kept until the transaction ends.
+        // Select plain values instead of entities, because Hibernate would hold every entity's document until the
+        // transaction ends.
         return sifted(getEntityManager()
                 .createQuery(ALL, ClusterText.class)
                 .setHint(HibernateHints.HINT_FETCH_SIZE, ROWS_AT_ONCE)
@@ -105,7 +109,7 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
         return Sifted.of("cluster", rows, ClusterText::name, this::stored);
     }
 
-    /** Another number whenever a cluster has been added, changed or removed. */
+    /** Returns a number that changes whenever a cluster is added, changed or removed. */
     @Transactional
     public long version() {
         // With a result class, Hibernate caches a new plan at every call and then searches all of them at the next.
@@ -114,7 +118,7 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
                 .getSingleResult();
     }
 
-    /** The digest of every cluster's document, in the order of the names. */
+    /** Returns the digest of every cluster's document, sorted by cluster name. */
     @Transactional
     public Map<ClusterName, Digest> digests() {
         Map<ClusterName, Digest> digests = new LinkedHashMap<>();

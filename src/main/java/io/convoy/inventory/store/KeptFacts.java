@@ -18,8 +18,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Keeps what people have said of a stored cluster when a source is imported that does not say it: {@code nodetool} knows the nodes, but
- * neither the owner nor the target; a table without a column for the environment does not move a cluster to production. Pure.
+ * Preserves the values of a stored cluster that an imported source does not provide. It performs no I/O.
+ *
+ * <p>For example, {@code nodetool} knows the nodes but neither the owner nor the target, and a table without an
+ * environment column must not reset a cluster to production.
  */
 final class KeptFacts {
 
@@ -36,11 +38,12 @@ final class KeptFacts {
     }
 
     /**
-     * The cluster as it is to be stored.
+     * Returns the imported cluster, completed with stored values.
      *
-     * @param said the columns in which the source says anything
-     * @param saysEnvironment whether it says in which environment this cluster is; else that was guessed, or assumed
-     * @throws IllegalArgumentException if the stored target does not fit the datacenters that were found
+     * @param providedColumns the columns for which the source has any value
+     * @param hasExplicitEnvironment whether the source states this cluster's environment, rather than Convoy guessing
+     *     it or using the default
+     * @throws IllegalArgumentException if the stored target does not fit the imported datacenters
      */
     static Cluster complete(Cluster found, Cluster stored, Origin origin, Set<String> said, boolean saysEnvironment) {
         if (origin == Origin.INVENTORY || found.kind() != stored.kind()) {
@@ -52,7 +55,7 @@ final class KeptFacts {
 
     private Cluster cluster(Cluster found, ClusterProfile profile) {
         Optional<Target> target = found.target().or(stored::target);
-        // Contact points with the credentials that belong to them.
+        // Prefer the stored access as a whole, so that the contact points stay with their credentials.
         Optional<Access> access = stored.access().or(found::access);
         List<Datacenter> datacenters = KeptNodes.complete(found, stored);
         return found.match(
@@ -73,12 +76,17 @@ final class KeptFacts {
                 found.dataSize().or(() -> isSaid("data_size") ? Optional.empty() : stored.dataSize()));
     }
 
-    /** A tool says something of one cluster, and nothing of the next; people fill a column for all of them. */
+    /**
+     * Returns whether the source is a table with this column, so that an empty cell clears the stored value. A tool may
+     * report a value for one cluster and omit it for the next.
+     */
     private boolean isSaid(String column) {
         return origin == Origin.TABLE && said.contains(column);
     }
 
-    /** What was found may be what is assumed where nothing is said. */
+    /**
+     * Merges the ownership. An imported tier or environment that may be just a default does not replace the stored one.
+     */
     private Ownership ownership(Ownership found) {
         boolean isUsual = found.tier().equals(Ownership.DEFAULT_TIER) && !isSaid("tier");
         Owner owner = new Owner(
@@ -92,7 +100,7 @@ final class KeptFacts {
                         .or(() -> isSaid("contact")
                                 ? Optional.empty()
                                 : stored.owner().contact()));
-        // Tools call so what nobody has called otherwise.
+        // Tools report "production" when no other environment was chosen.
         boolean isDefault = origin == Origin.TOOL && found.environment() == Environment.PRODUCTION;
         return new Ownership(
                 saysEnvironment && !isDefault ? found.environment() : stored.environment(),

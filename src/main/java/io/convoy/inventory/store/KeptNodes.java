@@ -14,10 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Keeps the racks of stored nodes, and controllers that are no brokers, when a source does not say them. Pure. */
+/**
+ * Preserves a stored datacenter's racks and dedicated controllers when an imported source does not provide them. It
+ * performs no I/O.
+ */
 record KeptNodes(ClusterName cluster, Datacenter found, Datacenter stored) {
 
-    /** What a table without a column for racks has instead. */
+    /** The rack list that a table without a rack column produces. */
     private static final List<String> NO_RACK = List.of("unknown");
 
     static List<Datacenter> complete(Cluster found, Cluster stored) {
@@ -39,14 +42,17 @@ record KeptNodes(ClusterName cluster, Datacenter found, Datacenter stored) {
         return new Datacenter(found.name(), found.provider(), found.region(), layout, controllers);
     }
 
-    /** Written as the nodes are, and no nodes themselves: some sources list controllers as if they were brokers. */
+    /**
+     * Returns the stored controllers if they use the same notation as the nodes and are not among the imported nodes.
+     * Some sources list controllers as if they were brokers.
+     */
     private Optional<NodeLayout> controllers(NodeLayout nodes) {
         return stored.controllers()
                 .filter(apart -> apart.getClass().equals(nodes.getClass()))
                 .filter(apart -> !areAmongNodes());
     }
 
-    /** Only where the nodes are the same: nobody knows in which rack a new one is. */
+    /** Restores the stored racks for nodes that are unchanged. The rack of a new node stays unknown. */
     private NodeLayout placed() {
         if (found.layout() instanceof NamedNodes named) {
             return new NamedNodes(named.nodes().stream().map(this::placed).toList());

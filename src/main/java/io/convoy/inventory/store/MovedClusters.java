@@ -22,10 +22,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Rewrites a cluster to its new side when its move has succeeded, and remembers what it was before.
+ * Updates a cluster's inventory entry to its target when its migration has succeeded, and remembers the previous entry.
  *
- * <p>The program goes on seeing the cluster as it was planned. Otherwise a wave that selects {@code provider=aws} would lose each cluster
- * that has left AWS, and with it its progress and its dependencies.
+ * <p>The program continues to see the cluster as it was planned. Otherwise a wave that selects {@code provider=aws}
+ * would lose each cluster that has left AWS, along with its progress and its dependencies.
  */
 @ApplicationScoped
 public class MovedClusters implements PanacheRepositoryBase<ClusterRow, String> {
@@ -44,10 +44,10 @@ public class MovedClusters implements PanacheRepositoryBase<ClusterRow, String> 
     }
 
     /**
-     * Makes the stored cluster describe its new side. It must come before the transaction's audit entries, because an import locks the
-     * cluster table first and the audit record second.
+     * Makes the stored cluster describe its new nodes. Call this before the transaction writes any audit entry, because
+     * an import locks the cluster table first and the audit record second.
      *
-     * @param observedAddresses of the cluster's members, for nodes whose addresses the inventory does not name
+     * @param observedAddresses the addresses of the cluster's members, used if the inventory names no node addresses
      */
     @Transactional(TxType.MANDATORY)
     public void recordMove(ClusterName name, String strategy, List<String> observedAddresses) {
@@ -69,7 +69,7 @@ public class MovedClusters implements PanacheRepositoryBase<ClusterRow, String> 
         audit.record(Actor.CONVOY, "inventory.moved", name.value(), Map.of("strategy", strategy));
     }
 
-    /** The clusters, with those that have moved as they were planned. */
+    /** Returns the clusters, with each migrated one replaced by its state at planning time. */
     @Transactional
     public List<Cluster> asPlanned(List<Cluster> clusters) {
         Map<ClusterName, CompletedMove> moves = clusters.size() == 1
@@ -83,13 +83,16 @@ public class MovedClusters implements PanacheRepositoryBase<ClusterRow, String> 
     }
 
     /**
-     * An imported fleet, after stale descriptions of moved clusters were brought up to date.
+     * An imported fleet in which stale entries of migrated clusters have been brought up to date.
      *
-     * @param restated the clusters whose old side the file still describes
+     * @param staleClusters the clusters for which the file still describes the old datacenters
      */
     record Reconciled(Fleet fleet, List<ClusterName> restated) {}
 
-    /** Keeps a file that was not updated after a move from pointing Convoy at deleted nodes again. */
+    /**
+     * Updates stale entries in an imported fleet, so that a file from before a migration cannot point Convoy at deleted
+     * nodes again.
+     */
     Reconciled reconcile(Fleet fleet) {
         Map<ClusterName, CompletedMove> moves = findMoves("");
         List<Cluster> clusters = new ArrayList<>();
@@ -104,7 +107,10 @@ public class MovedClusters implements PanacheRepositoryBase<ClusterRow, String> 
         return new Reconciled(new Fleet(fleet.name(), clusters), restated);
     }
 
-    /** After an import: a cluster with a new target is about to move again, so the program sees it as it is. */
+    /**
+     * Forgets the last migration of each cluster to which an import has given a new target. The cluster is about to
+     * migrate again, so the program must see its current state.
+     */
     void forgetMovesOfRetargeted(FleetUpdate update) {
         Set<ClusterName> moved = findMoves("").keySet();
         update.changed().stream()

@@ -7,7 +7,10 @@ import io.convoy.inventory.model.Cluster;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Remembers the last reading of each cluster's document, so that lists do not read thousands of them again and again. */
+/**
+ * Caches the parsed form of each cluster's latest document, so that listings do not parse thousands of documents
+ * repeatedly.
+ */
 final class ParsedClusters {
 
     private record Reading(Digest digest, Cluster cluster) {}

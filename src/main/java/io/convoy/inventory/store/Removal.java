@@ -4,20 +4,20 @@ import io.convoy.base.Refusal;
 import java.util.Optional;
 
 /**
- * What may become of clusters that a file does not name. They stay, unless somebody says otherwise; and where many would go, for
- * example because only half of the file has arrived, says how many.
+ * Decides what happens to stored clusters that an imported file does not name. They are kept unless the caller requests
+ * removal. For a large removal, which a truncated file could cause, the caller must also confirm the number.
  *
- * @param wished whether they are to be removed
- * @param confirmed how many, in the words of whoever wishes it
+ * @param requested whether such clusters are to be removed
+ * @param confirmedCount the number of clusters whose removal the caller has confirmed
  */
 public record Removal(boolean wished, Optional<Integer> confirmed) {
 
     public static final Removal NONE = new Removal(false, Optional.empty());
 
-    /** More than a tenth of a fleet wants a second word. */
+    /** Removing more than one in this many clusters of a fleet needs a confirmation. */
     private static final int PART = 10;
 
-    /** Refuses to remove more than a tenth of a fleet where the number was not named. */
+    /** Rejects the removal of more than a tenth of a fleet, unless the caller has confirmed the exact number. */
     void check(int removed, int fleet) {
         if (removed * PART > fleet
                 && confirmed.filter(number -> number == removed).isEmpty()) {

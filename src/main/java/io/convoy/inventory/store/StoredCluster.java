@@ -5,9 +5,9 @@ import io.convoy.inventory.model.Cluster;
 import java.time.Instant;
 
 /**
- * A cluster as the store holds it.
+ * A cluster with its storage metadata.
  *
- * @param digest of its document: a plan made from it names it, and is stale once it is another
- * @param importedAt when it was added or last changed
+ * @param digest the digest of the cluster's document; a plan records it and becomes stale when it changes
+ * @param importedAt when the cluster was added or last changed
  */
 public record StoredCluster(Cluster cluster, String fleet, Digest digest, Instant importedAt) {}

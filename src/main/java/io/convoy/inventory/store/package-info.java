@@ -1,5 +1,6 @@
 /**
- * The clusters that were imported, and how a file replaces them. Its doors are {@link InventoryStore} and {@link StoredCluster}.
+ * Stores the imported clusters and applies new imports to them. The entry points are {@link InventoryStore} and {@link
+ * StoredCluster}.
  */
 @NullMarked
 package io.convoy.inventory.store;

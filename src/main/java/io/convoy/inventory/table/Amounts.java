@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Numbers and sizes as spreadsheets write them: {@code 1,5TiB}, {@code 1.024,5 GiB}, {@code 1 024 GB} or {@code 3.0}.
+ * Normalizes numbers and sizes as spreadsheets write them, such as {@code 1,5TiB}, {@code 1.024,5 GiB}, {@code 1 024
+ * GB} or {@code 3.0}.
  *
- * @param decimalComma whether a comma stands before the decimals, where it might stand between thousands too
- * @param unit of sizes without one, from the header; empty where that says none
+ * @param decimalComma whether an ambiguous comma is a decimal separator rather than a thousands separator
+ * @param defaultUnit the unit from the column's header, for sizes that have none; empty if the header names no unit
  */
 record Amounts(boolean decimalComma, String unit, Notes notes) {
 
@@ -55,7 +56,7 @@ record Amounts(boolean decimalComma, String unit, Notes notes) {
         return index == null ? "" : header.line().cells().get(index);
     }
 
-    /** The cell as the other formats would have it; what is no amount stays as it is. */
+    /** Returns the cell's value in the inventory's notation. Text that is not an amount is returned unchanged. */
     String read(Column column, Place cell, String text) {
         return switch (column) {
             case DATA_SIZE, LOAD -> size(cell, text);
@@ -97,13 +98,13 @@ record Amounts(boolean decimalComma, String unit, Notes notes) {
         return read;
     }
 
-    /** A unit without an i counts in thousands. */
+    /** Converts a size in a decimal unit, such as GB, to bytes using powers of 1000. */
     private static String bytes(String number, String prefix) {
         int power = 3 * (PREFIXES.indexOf(prefix) + 1);
         return new BigDecimal(number).scaleByPowerOfTen(power).toBigInteger() + "B";
     }
 
-    /** With a point before the decimals, and nothing between thousands. */
+    /** Returns the number with a decimal point and without thousands separators. */
     private String number(String written) {
         String digits = written.replaceAll("[\\h'’]", "");
         int comma = digits.lastIndexOf(',');

@@ -13,10 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamReader;
 
-/** Shows the numbers of a workbook as people see them there: {@code 4.10} and not 4.1, {@code 1.5 TiB}, a date and not its number. */
+/**
+ * Formats the numbers of a workbook as a spreadsheet displays them: {@code 4.10} instead of 4.1, {@code 1.5 TiB} with
+ * its unit, and a date instead of its serial number.
+ */
 final class CellFormats implements XmlFile.Reader {
 
-    /** In the calendar of spreadsheets 1900 was a leap year. */
+    /** Day zero of the 1900 date system. It is 30 December because spreadsheets wrongly treat 1900 as a leap year. */
     static final LocalDate FIRST_DAY = LocalDate.of(1899, 12, 30);
 
     static final LocalDate FIRST_DAY_ON_A_MAC = LocalDate.of(1904, 1, 1);
@@ -60,7 +63,7 @@ final class CellFormats implements XmlFile.Reader {
         inCells = inCells && !element.equals("cellXfs");
     }
 
-    /** A number as its cell shows it, with all of its decimals. */
+    /** Formats a number according to its cell's style, but never drops significant decimals. */
     String show(String number, String style) {
         if (!number.matches("-?\\d*\\.?\\d+(E[+-]?\\d{1,2})?") || number.length() > LONGEST) {
             return number;

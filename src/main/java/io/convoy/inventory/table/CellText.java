@@ -9,38 +9,38 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a cell says, without what spreadsheets do to it. */
+/** Removes spreadsheet artifacts from the text of a cell. */
 record CellText(Problems problems) {
 
-    /** Blanks that do not break, and letters that nobody sees. */
+    /** Matches non-breaking spaces, which are replaced with ordinary ones. */
     private static final Pattern BLANKS = Pattern.compile("[\\u00A0\\u2007\\u202F]");
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\u200B-\\u200F\\u2060\\uFEFF]");
 
-    /** The marks of a text that shall not become a number: {@code ="4.10"} and {@code '4.10}. */
+    /** Matches the markers that force a spreadsheet to treat a value as text: {@code ="4.10"} and {@code '4.10}. */
     private static final Pattern MARKED = Pattern.compile("=\"(.*)\"|'(.*?)'?", Pattern.DOTALL);
 
-    /** What stands in cells about which nothing is known. */
+    /** The placeholders that stand for an unknown value and count as an empty cell. */
     private static final Set<String> NOTHING = Set.of(
             "-", "--", "---", "–", "—", "?", "n/a", "n.a.", "null", "(null)", "<null>", "\\n", "nan", "none", "nil",
             "tbd", "tba", "(blank)", "(empty)", "#n/a");
 
     private static final Pattern FAILED = Pattern.compile("#[A-Z][A-Z0-9/_]+[!?]");
 
-    /** What becomes of {@code 4.1} and {@code 3-9} in a spreadsheet that takes them for days. */
+    /** Matches the dates into which a spreadsheet turns versions such as {@code 4.1} and {@code 3-9}. */
     private static final Pattern DAY = Pattern.compile(
             "(?i)\\d{4}-\\d\\d-\\d\\d.*|\\d{1,2}([./-])\\d{1,2}\\1\\d{4}|\\d{1,2}/\\d{1,2}/\\d{2}|\\d{1,2}[. -]{1,2}\\p{L}{3,9}\\.?([ -]\\d{2,4})?"
                     + "|\\p{L}{3,9}[. -]{1,2}\\d{1,4}");
 
-    /** In place of a wrong one, so that it is not missing as well. */
+    /** Replaces an invalid version, so that it is not also reported as missing. */
     private static final String ANY_VERSION = "0.0";
 
-    /** Of a formula that a program has written and no spreadsheet has worked out. */
+    /** Marks a formula that has no cached result, because a program wrote it and no spreadsheet has evaluated it. */
     static final String NO_RESULT = "#NO_RESULT!";
 
     private static final int LONGEST = 40;
 
-    /** As somebody has written it. */
+    /** Returns the cell's text without invisible characters, text markers and surrounding whitespace. */
     static String plain(String cell) {
         String text = INVISIBLE
                 .matcher(BLANKS.matcher(cell).replaceAll(" "))
@@ -54,7 +54,7 @@ record CellText(Problems problems) {
         return (marked.group(1) == null ? marked.group(2) : marked.group(1)).strip();
     }
 
-    /** Empty for a cell that says nothing. */
+    /** Returns the cell's value; an empty string for a placeholder or a formula error. */
     String read(Place place, String text) {
         if (text.length() > LONGEST) {
             return text;
@@ -66,7 +66,10 @@ record CellText(Problems problems) {
         return NOTHING.contains(text.toLowerCase(Locale.ROOT)) ? "" : text;
     }
 
-    /** The same for a column that means something. */
+    /**
+     * Returns the value of a cell in a recognised column. A version that the spreadsheet has turned into a date is
+     * reported as a problem.
+     */
     String read(Column column, Place place, String text) {
         String read = read(place, text);
         if (column == Column.VERSION
@@ -75,7 +78,7 @@ record CellText(Problems problems) {
             problems.add(
                     place,
                     Quoted.of(read)
-                            + " is a day: the spreadsheet has made it of a version; format the column as text, and"
+                            + " is a date: the spreadsheet has converted the version; format the column as text, and"
                             + " write the version again");
             return ANY_VERSION;
         }

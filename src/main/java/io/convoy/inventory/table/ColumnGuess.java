@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Guesses what a foreign column is: by its name, or else by what stands in it. */
+/** Guesses the meaning of an unrecognised column from its header or its values. */
 final class ColumnGuess {
 
-    /** Each a form that the values of other columns hardly have, the surest first. */
+    /** The patterns that identify a column by its values, the most reliable first. */
     private static final Map<Column, Pattern> FORMS = forms();
 
-    /** Words that people use for a column, and for other things as well. */
+    /** Ambiguous header words that often denote a column. They are tried last. */
     private static final Map<String, Column> WORDS = Map.ofEntries(
             Map.entry("name", Column.CLUSTER),
             Map.entry("service", Column.CLUSTER),
@@ -94,7 +94,7 @@ final class ColumnGuess {
                                 cell.length() <= LONGEST && form.matcher(cell).matches());
     }
 
-    /** Whether one word of a header such as {@code Cassandra cluster (live)} stands for the column. */
+    /** Returns whether one word of a header such as {@code Cassandra cluster (live)} stands for the column. */
     private static boolean names(String header, Column column) {
         return header.length() <= LONGEST
                 && Arrays.stream(header.toLowerCase(Locale.ROOT).split("[^a-z]+"))

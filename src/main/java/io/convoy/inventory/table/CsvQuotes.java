@@ -4,7 +4,7 @@ import io.convoy.inventory.file.Place;
 import io.convoy.inventory.file.Problems;
 import java.util.Optional;
 
-/** Finds a quoted cell without an end: it would swallow every row behind it, and nobody would miss them. */
+/** Finds a quoted CSV cell that is never closed. Such a cell would silently swallow all following rows. */
 final class CsvQuotes {
 
     private final String text;
@@ -21,7 +21,9 @@ final class CsvQuotes {
         this.problems = problems;
     }
 
-    /** Where the cell starts that never ends; its column as a spreadsheet counts them. */
+    /**
+     * Returns the start of the unclosed cell, if there is one. The column is the cell's number, as in a spreadsheet.
+     */
     static Optional<Place> unclosed(String text, char separator, Problems problems) {
         CsvQuotes quotes = new CsvQuotes(text, separator, problems);
         for (int i = 0; i < text.length(); i++) {
@@ -30,7 +32,7 @@ final class CsvQuotes {
         return quotes.open;
     }
 
-    /** Looks at one character; answers how many more to leave out. */
+    /** Processes one character and returns how many of the following characters to skip. */
     private int step(int index) {
         char character = text.charAt(index);
         boolean lineEnds = character == '\n';

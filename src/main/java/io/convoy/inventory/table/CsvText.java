@@ -17,10 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Splits a CSV text into rows and cells, whatever separates them. */
+/** Splits a CSV text into rows and cells, detecting its separator. */
 final class CsvText {
 
-    /** In this order where two would do: a comma is often part of a cell. */
+    /**
+     * The supported separators, in order of preference for a tie. The comma is last because it often occurs inside
+     * cells.
+     */
     private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',');
 
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
@@ -29,7 +32,7 @@ final class CsvText {
     private static final int COLUMNS_LOOKED_AT = 500;
     private static final int KNOWN = 1000;
 
-    /** Bytes in memory, beside the texts. */
+    /** The estimated memory of a line, excluding its text. {@link #CELL_BYTES} is the same for a cell. */
     private static final int LINE = 200;
 
     private static final int CELL = 80;
@@ -57,7 +60,10 @@ final class CsvText {
         return new Table("", lines, separator == ';');
     }
 
-    /** Whoever opens a table with the wrong separator and saves it has each row in quotes, as one cell. */
+    /**
+     * Repairs a file in which each row is one quoted cell. That happens when a spreadsheet opens and saves it with the
+     * wrong separator.
+     */
     private static String unwrapped(String text) {
         return text.lines().map(String::strip).filter(line -> !line.isEmpty()).allMatch(CsvText::isOneCell)
                 ? text.lines().map(String::strip).map(CsvText::inside).collect(Collectors.joining("\n"))
@@ -83,7 +89,7 @@ final class CsvText {
         return new TableLine((int) row.getStartingLineNumber(), row.getFields());
     }
 
-    /** The one by which the most known columns stand beside each other, or else the most cells. */
+    /** Chooses the separator that yields the most recognised column names in one line, or else the most cells. */
     private static char separator(String text) {
         List<String> lines = head(text);
         return SEPARATORS.stream()
@@ -97,7 +103,7 @@ final class CsvText {
         return SEPARATORS.stream().anyMatch(separator -> worth(lines, separator) >= 2 * KNOWN);
     }
 
-    /** Whether most lines have the same number of separators. */
+    /** Returns whether more than 60 % of the sampled lines contain the same number of some separator. */
     static boolean isSeparated(String text) {
         List<String> lines = head(unwrapped(text));
         return lines.size() > 1
@@ -125,7 +131,7 @@ final class CsvText {
         return lines.stream().mapToLong(line -> worth(line, separator)).max().orElse(0);
     }
 
-    /** What stands in quotes separates nothing, neither cells nor lines. */
+    /** Removes separators and line breaks from quoted cells, so that they are not counted. */
     private static String withoutQuotes(String text) {
         return QUOTED.matcher(text).replaceAll(cell -> cell.group(1).replaceAll("[^A-Za-z0-9_ -]", ""));
     }

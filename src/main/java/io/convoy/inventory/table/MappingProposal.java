@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes the mapping that a table with foreign columns probably needs, for people to correct. */
+/** Proposes a mapping file for a table with unrecognised columns, as a starting point for the operator. */
 final class MappingProposal {
 
     private static final int ROWS_LOOKED_AT = 100;
 
     private MappingProposal() {}
 
-    /** What stands below the problems' number; nothing where the columns are all Convoy's. */
+    /** Returns the advice to append to the problem summary; an empty string if all columns are already recognised. */
     static String of(TableLine header, List<TableRow> rows, SourceMapping mapping) {
         Map<String, String> columns = new LinkedHashMap<>();
         Set<Column> taken = EnumSet.noneOf(Column.class);
@@ -67,9 +67,9 @@ final class MappingProposal {
         tree.put("columns", columns);
         String values = missing.isEmpty()
                 ? ""
-                : "# what no column says and holds for every row; to be completed: " + String.join(", ", missing)
+                : "# values for every row that no column gives; to be completed: " + String.join(", ", missing)
                         + "\nvalues: {}\n";
-        return ". A mapping tells what foreign columns are. This one is a first try: correct it, save it, and import"
+        return ". A mapping explains unrecognised columns. This one is a proposal: correct it, save it, and import"
                 + " with it (--mapping FILE)\n\n" + YamlText.of(tree) + values;
     }
 }

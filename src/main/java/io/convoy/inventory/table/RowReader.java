@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the rows of one table, each with the one above it in mind. */
+/** Converts the rows of one table to {@link FactRow}s. A row may inherit values from the previous row. */
 final class RowReader {
 
-    /** Some count the nodes, and some name them. */
+    /** Matches a host name in the {@code nodes} column, where some tables list names instead of a count. */
     private static final Pattern HOST = Pattern.compile("(?=.*[A-Za-z.])[\\w.-]{2,}");
 
     private final TableHeader header;
@@ -59,7 +59,7 @@ final class RowReader {
         }
         checkFormulas(row);
         if (!row.environment().isEmpty() && !header.columns().containsKey(Column.ENVIRONMENT)) {
-            gathering.guess(facts, Column.ENVIRONMENT, row.environment(), "the heading, or the sheet, is called so");
+            gathering.guess(facts, Column.ENVIRONMENT, row.environment(), "inferred from the heading or the sheet's name");
         }
         completePlaces(facts, row.place());
         header.labels().forEach((label, index) -> {
@@ -87,7 +87,10 @@ final class RowReader {
                         "The result of this formula is not in the file: open it in a spreadsheet, and save it again"));
     }
 
-    /** Where cells were merged, only the first row of a cluster names it. A host without a cluster is in none. */
+    /**
+     * Returns whether the row continues the previous cluster. With merged cells, only a cluster's first row names it.
+     * In a table of hosts, a row without a cluster belongs to none.
+     */
     private boolean isContinued(FactRow facts) {
         return !header.isOfHosts()
                 && !facts.text(Column.NODES).isEmpty()
@@ -98,14 +101,14 @@ final class RowReader {
     private void goOn(FactRow before, FactRow facts, Place place) {
         String cluster = before.text(Column.CLUSTER);
         facts.with(Column.CLUSTER, cluster).with(Column.DATACENTER, before.text(Column.DATACENTER));
-        notes.guessed(place, "this row names no cluster: it goes on with " + Quoted.of(cluster));
+        notes.guessed(place, "this row names no cluster: it continues " + Quoted.of(cluster));
     }
 
-    /** Not everybody counts racks, or has names for datacenters. */
+    /** Supplies defaults for tables that have no datacenter column or no rack column. */
     private void completePlaces(FactRow facts, Place place) {
         if (!header.columns().containsKey(Column.DATACENTER)) {
             facts.with(Column.DATACENTER, facts.text(Column.REGION));
-            notes.guessed(place, "no column 'datacenter': each is called as its region");
+            notes.guessed(place, "no column 'datacenter': each is named after its region");
         }
         if (!header.columns().containsKey(Column.RACK)
                 && gathering.mapping().value(Column.RACK).isEmpty()) {

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.xml.stream.XMLStreamReader;
 
-/** The texts of a workbook, to which its cells refer by number. */
+/** The shared strings of a workbook, to which its cells refer by index. */
 final class SharedTexts implements XmlFile.Reader {
 
-    /** Bytes in memory, beside its letters. */
+    /** The estimated memory of a string, excluding its characters. */
     private static final int TEXT = 60;
 
     private final Problems problems;
@@ -26,7 +26,7 @@ final class SharedTexts implements XmlFile.Reader {
         switch (element) {
             case "si" -> current.setLength(0);
             case "t" -> inText = true;
-            // How the text before it is spoken, in Japanese workbooks.
+            // A phonetic guide for the preceding text, used in Japanese workbooks.
             case "rPh" -> inReading = true;
             default -> {}
         }

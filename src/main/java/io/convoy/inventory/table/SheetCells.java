@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamReader;
 
-/** The cells of one sheet. What stands in cells that were merged from top to bottom stands in each of them. */
+/** Reads the cells of one XLSX sheet. The value of vertically merged cells is copied into each of their rows. */
 final class SheetCells implements XmlFile.Reader {
 
     private static final Pattern CELL = Pattern.compile("([A-Z]{1,3})(\\d{1,7})");
@@ -18,10 +18,10 @@ final class SheetCells implements XmlFile.Reader {
     private static final int MOST_COLUMNS = 1000;
     private static final int MOST_CELLS = 4_000_000;
 
-    /** Bytes in memory, beside the text. */
+    /** The estimated memory of a non-empty cell, excluding its text. */
     private static final int FILLED = 150;
 
-    /** … of a place for one, where the row has none. */
+    /** The estimated memory of one position in the table, even if its cell is empty. */
     private static final int GAP = 16;
 
     private final SharedTexts texts;
@@ -127,7 +127,7 @@ final class SheetCells implements XmlFile.Reader {
         }
     }
 
-    /** As in A for 0 and AB for 27. */
+    /** Converts column letters to a zero-based index: A is 0, and AB is 27. */
     private static int number(String letters) {
         return letters.chars().reduce(0, (number, letter) -> number * 26 + letter - 'A' + 1) - 1;
     }

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The rows of a CSV file, or of one sheet of a workbook.
  *
- * @param name of the sheet; empty for a file that is one table
- * @param decimalComma whether it comes from where a comma stands before the decimals
+ * @param name the sheet's name; empty for a CSV file
+ * @param decimalComma whether the file appears to come from a locale that uses a decimal comma
  */
 record Table(String name, List<TableLine> lines, boolean decimalComma) {
 

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the columns of a table mean.
+ * The interpretation of a table's header row.
  *
- * @param columns where the columns with a meaning stand
- * @param labels where the others stand, by their names
+ * @param columns the index of each recognised column
+ * @param labels the index of each other column, by its header
  */
 record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Integer> labels) {
 
-    /** Before a header that is a label, whatever it looks like. */
+    /** The header prefix that forces a column to be read as a label. */
     private static final String LABEL = "label:";
 
     static TableHeader read(TableLine line, SourceMapping mapping, Problems problems) {
@@ -47,7 +47,7 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         }
     }
 
-    /** Reports what a table needs and this one has not, and labels that are a column's slip. */
+    /** Reports required columns that are missing, and labels that look like misspelled columns. */
     void check(SourceMapping mapping, Problems problems) {
         Column.REQUIRED.stream()
                 .filter(column -> !columns.containsKey(column))
@@ -75,7 +75,10 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
                                 + ", call it '" + similar.header() + "'");
     }
 
-    /** Other tables may have the column; but not where this one has it under nearly the same name. */
+    /**
+     * Reports a mapped header that the table lacks, but only if the table has a very similar one. Otherwise the entry
+     * may be meant for another table.
+     */
     private void reportUnmapped(String known, SourceMapping mapping, Problems problems) {
         List<String> others = line.cells().stream()
                 .filter(cell -> !cell.isEmpty() && mapping.column(cell).isEmpty())
@@ -99,7 +102,10 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         problems.add(problems.root(line.number(), 1), "The header has no column '" + column.header() + "'" + advice);
     }
 
-    /** A label that is a column's slip would let a staging cluster become one of production. */
+    /**
+     * Reports a label that is probably a misspelled column. If the environment column went unnoticed, a staging cluster
+     * would be treated as production.
+     */
     void reportSlip(String label, Column meant, Problems problems) {
         if (!label.startsWith(LABEL)) {
             problems.add(

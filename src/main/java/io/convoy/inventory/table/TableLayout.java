@@ -7,18 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the header of a table is: people write titles above it, and group columns under words that stand above several.
+ * The division of a table into titles, header and body. Hand-written tables often have titles above the header, and
+ * group headings that span several columns.
  *
- * @param header its line, with the words of the line above it where it is empty itself
- * @param titles the lines above it
- * @param body the lines below
+ * @param header the header line, with its empty cells filled from the line above
+ * @param titles the lines above the header
+ * @param body the lines below the header
  */
 record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> body) {
 
     private static final int LINES_LOOKED_AT = 40;
     private static final int MOST_COLUMNS = 1000;
 
-    /** One known word may stand in any title. */
+    /** The number of recognised column names that make a line a header. A single one may occur in any title. */
     private static final int FEWEST_KNOWN = 2;
 
     static TableLayout of(List<TableLine> lines, SourceMapping mapping, Problems problems) {
@@ -60,12 +61,15 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
                 .count();
     }
 
-    /** Whether any line has enough known words to be a header. */
+    /** Returns whether any line has enough recognised column names to be a header. */
     static boolean isKnown(List<TableLine> lines, SourceMapping mapping) {
         return lines.stream().limit(LINES_LOOKED_AT).anyMatch(line -> known(line, mapping) >= FEWEST_KNOWN);
     }
 
-    /** Without a known word: the first line that is no title. */
+    /**
+     * Returns the index of the first line with more than one cell. It serves as the header if no line has recognised
+     * column names.
+     */
     private static int firstWithCells(List<TableLine> lines) {
         for (int i = 0; i < Math.min(lines.size(), LINES_LOOKED_AT); i++) {
             if (lines.get(i).filled() > 1) {
@@ -75,7 +79,10 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
         return 0;
     }
 
-    /** Whether the line above the header says what the header leaves out: merged cells are written so. */
+    /**
+     * Returns whether the line above fills empty cells of the header, which is how vertically merged header cells are
+     * exported.
+     */
     private static boolean isGroups(TableLine above, TableLine header) {
         boolean adjacent = above.number() + 1 == header.number() && above.filled() > 1;
         return adjacent && joined(above, header).filled() > header.filled();

@@ -5,10 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** One row of a table as it stands in a file; {@code cells} are without what spreadsheets put around them. */
+/** One raw row of a table, with its line number. The cells are stripped of spreadsheet artifacts. */
 record TableLine(int number, List<String> cells) {
 
-    /** Consoles and Markdown draw such lines. */
+    /** Matches an empty cell, or a horizontal rule as drawn by database consoles and Markdown. */
     private static final Pattern RULE = Pattern.compile("[+:|=-]{3,}|");
 
     private static final Pattern COMMENT = Pattern.compile("(?s)(?!#N/A|#[A-Z0-9/]+[!?])(#\\s*\\p{L}|#\\s|//|;).*");
@@ -21,23 +21,29 @@ record TableLine(int number, List<String> cells) {
         return cells.stream().filter(cell -> !cell.isEmpty()).count();
     }
 
-    /** Whether nothing stands in it, or nothing but lines that separate others. */
+    /** Returns whether the line is empty or only a horizontal rule. */
     boolean isBlank() {
         return cells.stream().allMatch(cell -> RULE.matcher(cell).matches());
     }
 
-    /** Whether somebody has taken it out with the mark of a comment. */
+    /** Returns whether the line is commented out. */
     boolean isComment() {
         String first = cells.isEmpty() ? "" : cells.get(0);
         return COMMENT.matcher(first).matches();
     }
 
-    /** What stands alone in it, such as a heading, or who has exported the table; empty for a line of a table. */
+    /**
+     * Returns the text of the only filled cell, such as a heading or an export note; an empty string unless exactly one
+     * cell is filled.
+     */
     String alone() {
         return filled() == 1 ? String.join("", cells) : "";
     }
 
-    /** The same with as many cells as the header: those that are missing at its end are empty. */
+    /**
+     * Returns a copy that is padded with empty cells, or trimmed of trailing empty cells, to the given number of
+     * columns.
+     */
     TableLine fitted(int columns) {
         List<String> fitted = new ArrayList<>(cells);
         while (fitted.size() > columns && fitted.get(fitted.size() - 1).isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Reads tables that have a row for each group of equal nodes, or for each host. */
+/** Reads tables that have one row for each group of identical nodes, or for each host. */
 public final class TableReader {
 
     private final Gathering gathering;
@@ -24,27 +24,27 @@ public final class TableReader {
         this.mapping = gathering.mapping();
     }
 
-    /** Reads CSV, whatever separates its cells. */
+    /** Reads a CSV text with any supported separator. */
     public static void csv(String text, Gathering gathering) {
         new TableReader(gathering).read(CsvText.read(text, gathering.problems()));
     }
 
-    /** Whether somewhere in the text, known columns stand beside each other. */
+    /** Returns whether a line near the start of the text has at least two recognised column names. */
     public static boolean knows(String text) {
         return CsvText.hasKnownColumns(text);
     }
 
-    /** Whether lines are cut into the same number of cells, whatever is in them. */
+    /** Returns whether most lines split into the same number of cells, regardless of their content. */
     public static boolean looksLikeOne(String text) {
         return CsvText.isSeparated(text);
     }
 
-    /** Whether it is a ZIP archive with a workbook inside. */
+    /** Returns whether the file is a ZIP archive that contains an XLSX workbook. */
     public static boolean isWorkbook(byte[] file) {
         return ZipParts.isWorkbook(file);
     }
 
-    /** Reads the sheets of an XLSX workbook that have clusters in them. */
+    /** Reads those sheets of an XLSX workbook that describe clusters. */
     public static void workbook(byte[] file, Gathering gathering) {
         Problems problems = gathering.problems();
         String name = problems.root(1, 1).file();
@@ -128,7 +128,10 @@ public final class TableReader {
                 .orElse("");
     }
 
-    /** A sentence is a note; a single word may be the rest of a cluster. */
+    /**
+     * Skips a row with one filled cell if it looks like a note, a heading or a total. Any other single word may be an
+     * incomplete cluster row and is reported.
+     */
     private void leaveOut(String alone, String environment, Place place) {
         if (alone.contains(" ") || !environment.isEmpty() || Totals.says(alone)) {
             problems.notes().left(place, "this row is a note");
@@ -140,7 +143,10 @@ public final class TableReader {
         }
     }
 
-    /** Spreadsheets write columns that nobody filled; what somebody did fill must not be lost. */
+    /**
+     * Reports filled cells in columns without a header, so that their data is not lost. Empty columns, which
+     * spreadsheets often export, are ignored.
+     */
     private void checkEmptyHeaders(TableLine header, List<TableRow> rows) {
         IntStream.range(0, header.cells().size())
                 .filter(index -> header.cells().get(index).isEmpty())
@@ -152,7 +158,7 @@ public final class TableReader {
                                 row.cell(index, ""), "This cell stands in a column without a header: give it one")));
     }
 
-    /** As pandas and spreadsheets number them. */
+    /** Returns whether the column only numbers the rows, from 0 as pandas does or from 1 as spreadsheets do. */
     private static boolean countsRows(int index, List<TableRow> rows) {
         return rows.size() > 1
                 && IntStream.range(0, rows.size())
@@ -160,7 +166,10 @@ public final class TableReader {
                                 || rows.get(i).cells().get(index).equals(String.valueOf(i + 1)));
     }
 
-    /** A label full of environments would let a staging cluster become one of production. */
+    /**
+     * Reports a label column whose values are all environments. If it went unnoticed, a staging cluster would be
+     * treated as production.
+     */
     private void checkEnvironment(TableHeader header, List<TableRow> rows) {
         if (header.columns().containsKey(Column.ENVIRONMENT)) {
             return;

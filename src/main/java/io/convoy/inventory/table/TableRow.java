@@ -4,9 +4,9 @@ import io.convoy.inventory.file.Place;
 import java.util.List;
 
 /**
- * A row below the header, with as many cells. The place of a cell is its line, and its column as a spreadsheet counts them.
+ * A data row, with as many cells as the header. A cell's location is its line and its spreadsheet column number.
  *
- * @param environment that a heading above it names; empty where none does
+ * @param environment the environment named by a heading above the row; empty if there is none
  */
 record TableRow(Place place, List<String> cells, String environment) {
 

@@ -5,10 +5,10 @@ import io.convoy.inventory.gathering.FactRow;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Recognises the sums that spreadsheets have below their tables. */
+/** Recognises the total rows that spreadsheets have below their tables. */
 final class Totals {
 
-    /** As in {@code Total}, {@code Total (3):} and {@code Summe Cassandra}. */
+    /** Matches labels such as {@code Total}, {@code Total (3):} and {@code Summe Cassandra}. */
     private static final Pattern SAYS = Pattern.compile(
             "(?i)(grand |sub-?)?(totals?|sum|summe|gesamt\\w*|zwischensumme|somme|totale|suma|totaal|average|avg|count|anzahl)\\b(?![-_.]).*");
 
@@ -20,7 +20,10 @@ final class Totals {
 
     private Totals() {}
 
-    /** Whether a row sums up others: it says so, or has nothing but amounts, and names neither version nor place. */
+    /**
+     * Returns whether a row sums up others: it names neither a version nor a location, and it either has a total label
+     * or contains only amounts.
+     */
     static boolean isOne(FactRow facts, TableRow row) {
         boolean placeless = PLACES.stream().map(facts::text).allMatch(text -> text.isEmpty() || says(text));
         boolean nameless = facts.text(Column.CLUSTER).isEmpty();

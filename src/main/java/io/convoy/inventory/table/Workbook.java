@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import javax.xml.stream.XMLStreamReader;
 
-/** An XLSX workbook as tables, one for each sheet that people see. */
+/** Reads an XLSX workbook as one table for each visible sheet. */
 final class Workbook implements XmlFile.Reader {
 
     private final Map<String, String> files = new HashMap<>();

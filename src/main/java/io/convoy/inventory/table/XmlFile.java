@@ -7,10 +7,10 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** An XML file of a workbook. It declares nothing of its own and fetches nothing from elsewhere. */
+/** An XML part of a workbook. DTDs and external entities are disabled when it is parsed. */
 final class XmlFile {
 
-    /** Told of everything in the file, from top to bottom. */
+    /** Receives the elements and text of the file in document order. */
     interface Reader {
 
         void start(String element, XMLStreamReader attributes);

@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** The XML files inside a workbook. However small a workbook is, no more than so much is unpacked. */
+/** The XML files inside an XLSX workbook. The unpacked size is limited to guard against ZIP bombs. */
 record ZipParts(Map<String, byte[]> parts) {
 
-    /** Half a million filled cells or more. */
+    /** The limit for the unpacked size, which is enough for at least half a million filled cells. */
     private static final int MOST_BYTES = 48 << 20;
 
     private static final int MOST_PARTS = 2000;
     private static final int LOOKED_AT = 1 << 16;
     private static final int BUFFER = 1 << 14;
 
-    /** By the names of its first files, which stand in it as they are. */
+    /** Recognises a workbook by the names of its first entries, which a ZIP archive stores uncompressed. */
     static boolean isWorkbook(byte[] file) {
         String head = new String(file, 0, Math.min(file.length, LOOKED_AT), StandardCharsets.ISO_8859_1);
         return head.startsWith("PK\u0003\u0004")

@@ -1,4 +1,7 @@
-/** Tables, as spreadsheets and databases write them, become rows of facts. Its doors are {@link TableReader} and {@link CsvLines}. */
+/**
+ * Converts CSV and XLSX tables, as spreadsheets and databases export them, to rows of cluster data. The entry point is
+ * {@link TableReader}.
+ */
 @NullMarked
 package io.convoy.inventory.table;
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A group of hosts, and the groups that it is a child of. What it inherits is worked out once. */
+/** An Ansible host group with its parent groups. Inherited values are computed once and cached. */
 final class AnsibleGroup {
 
     private static final Set<Column> NO_VARIABLES =
@@ -23,7 +23,7 @@ final class AnsibleGroup {
 
     private static final Pattern DATACENTER = Pattern.compile("(?i)(?:^|[_-])((?:dc|datacenter)[_-]?\\d+)$");
 
-    /** Deeper ones, and those that are their own grandparents, count no further. */
+    /** The maximum number of ancestor levels that are followed, which also ends cycles. */
     private static final int DEEPEST = 50;
 
     private final String name;
@@ -50,7 +50,10 @@ final class AnsibleGroup {
         remember(variable, value, variables);
     }
 
-    /** Keeps what an inventory knows of: {@code kafka_version} as well as {@code rack}. What is worked out later is not known. */
+    /**
+     * Stores a variable if it corresponds to an inventory column, as {@code kafka_version} and {@code rack} do. Jinja
+     * expressions are skipped, because their values are not known yet.
+     */
     static void remember(String variable, Scalar value, Map<Column, Scalar> to) {
         if (value.text().contains("{{")) {
             return;
@@ -70,7 +73,7 @@ final class AnsibleGroup {
                 .ifPresent(column -> to.putIfAbsent(column, value));
     }
 
-    /** Its own variables, and those of the groups above it. */
+    /** Returns the group's own variables merged with those of its ancestors. */
     Map<Column, Scalar> inherited() {
         return inherited(0);
     }
@@ -85,14 +88,17 @@ final class AnsibleGroup {
         return inherited.get();
     }
 
-    /** Of which kind its hosts are, by its name or those above it. */
+    /**
+     * Returns whether the hosts run Cassandra or Kafka, judging by the name of this group or an ancestor; empty if no
+     * name tells.
+     */
     Optional<String> kind() {
         return kind(0);
     }
 
     private Optional<String> kind(int level) {
         if (!isKindKnown) {
-            // Before the others are asked: among them may be the group itself.
+            // Set the flag before asking the parents, because a cycle may lead back to this group.
             isKindKnown = true;
             kind = Kinds.isOther(name) ? Optional.empty() : Kinds.in(name).or(() -> kindAbove(level));
         }
@@ -105,7 +111,10 @@ final class AnsibleGroup {
                 .findFirst();
     }
 
-    /** Which cluster its hosts are of, if none of its variables says so: a group of seeds, or of one datacenter, is but a part. */
+    /**
+     * Derives a cluster name from the group's name, for use if no variable gives one. Suffixes for seeds, datacenters
+     * and racks are removed, because such a group is only part of a cluster.
+     */
     String cluster() {
         return cluster(0);
     }
@@ -121,13 +130,16 @@ final class AnsibleGroup {
                 : whole;
     }
 
-    /** The datacenter by which it is called, as in {@code orders_dc1}; empty where it is not. */
+    /**
+     * Returns the datacenter at the end of the group's name, as in {@code orders_dc1}; an empty string if there is
+     * none.
+     */
     String datacenter() {
         Matcher part = DATACENTER.matcher(name);
         return part.find() ? part.group(1) : "";
     }
 
-    /** Its own name, and those of the groups above it. */
+    /** Returns the names of this group and its ancestors. */
     Set<String> names() {
         Set<String> names = new LinkedHashSet<>();
         collect(names);
@@ -140,7 +152,7 @@ final class AnsibleGroup {
         }
     }
 
-    /** How many groups stand above it, one above the other. */
+    /** Returns the length of the longest chain of ancestors above this group. */
     int depth() {
         return depth(0);
     }

@@ -20,10 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Hosts, groups and variables of an Ansible inventory, whichever form it has. A host has the variables of all groups above it. */
+/**
+ * The hosts, groups and variables of an Ansible inventory, independent of its file format. A host inherits the
+ * variables of all its groups and their ancestors.
+ */
 final class AnsibleHosts {
 
-    /** Every host is in it, though nobody says so. */
+    /** Ansible's implicit group that contains every host. */
     private static final String ALL = "all";
 
     private final Gathering gathering;
@@ -42,7 +45,7 @@ final class AnsibleHosts {
         return groups.computeIfAbsent(name, AnsibleGroup::new);
     }
 
-    /** Adds the hosts of a pattern to a group. */
+    /** Adds the hosts that a pattern expands to, with their variables, to a group. */
     void add(String pattern, AnsibleGroup group, Place place, Map<String, Scalar> variables) {
         List<String> names = HostRange.of(pattern);
         if (names.size() > HostRange.MOST || hosts.size() > 10 * HostRange.MOST) {
@@ -77,7 +80,7 @@ final class AnsibleHosts {
             problems.notes()
                     .left(
                             host.place(),
-                            "hosts of " + Quoted.of(named) + ": no group of theirs is one of cassandra or kafka");
+                            "hosts of " + Quoted.of(named) + ": none of their groups is named after cassandra or kafka");
             return;
         }
         FactRow row = FactRow.ofTool(host.place());
@@ -92,7 +95,10 @@ final class AnsibleHosts {
         gathering.add(row);
     }
 
-    /** Its own, those of its groups, and those of everybody; files of their own come before what stands in the inventory. */
+    /**
+     * Merges the variables of the host, of its groups and of the group {@code all}, in that order of precedence. At
+     * each level, separate variable files override the inventory file.
+     */
     private Map<Column, Scalar> facts(String name, Host host, List<AnsibleGroup> nearest) {
         Map<Column, Scalar> facts = new EnumMap<>(Column.class);
         facts.putAll(gathering.remembered(name));
@@ -107,15 +113,15 @@ final class AnsibleHosts {
     }
 
     private void guess(FactRow row, AnsibleGroup group, List<AnsibleGroup> all) {
-        gathering.guess(row, Column.CLUSTER, group.cluster(), "a group of hosts is taken for a cluster");
-        gathering.guess(row, Column.DATACENTER, group.datacenter(), "a group of hosts is called so");
+        gathering.guess(row, Column.CLUSTER, group.cluster(), "inferred from a host group's name");
+        gathering.guess(row, Column.DATACENTER, group.datacenter(), "inferred from a host group's name");
         List<String> environments = all.stream()
                 .flatMap(each -> each.names().stream())
                 .flatMap(each -> EnvironmentWords.of(each).or(() -> EnvironmentWords.in(each)).stream())
                 .distinct()
                 .toList();
         if (environments.size() == 1) {
-            gathering.guess(row, Column.ENVIRONMENT, environments.get(0), "a group of hosts is called so");
+            gathering.guess(row, Column.ENVIRONMENT, environments.get(0), "inferred from a host group's name");
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ansible inventories in the form of INI files. */
+/** Reads Ansible inventories in INI format. */
 final class AnsibleIni implements TextTool {
 
     private static final Pattern SECTION = Pattern.compile("\\[([^\\[\\]:\\s]+)(?::(children|vars))?]\\s*(?:#.*)?");

@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Files of {@code group_vars} and {@code host_vars}: each is called as the group or the host that its variables are for. */
+/**
+ * Reads Ansible's {@code group_vars} and {@code host_vars} files. Each file is named after the group or host to which
+ * its variables apply.
+ */
 final class AnsibleVariables implements DocumentTool {
 
     private static final Pattern VARIABLE = Pattern.compile("(?m)^(cassandra|kafka|confluent|ansible)_\\w+\\s*:");
     private static final Pattern HOSTS = Pattern.compile("(?m)^\\s*(hosts|children|services)\\s*:");
 
-    /** Inside them stand more variables. */
+    /** The keys whose values are mappings of further variables. */
     private static final List<String> GROUPS_OF_VARIABLES = List.of("tags", "placement");
 
     private static final String RACK = "broker.rack";
 
-    /** Whether it has to be read before the hosts. */
+    /** Returns whether the text is a variables file, which has to be read before the hosts. */
     static boolean isOne(String text) {
         return VARIABLE.matcher(text).find() && !HOSTS.matcher(text).find();
     }
@@ -45,7 +48,10 @@ final class AnsibleVariables implements DocumentTool {
         gathering.remember(document.place().file().replaceFirst("\\.(ya?ml|json)$", ""), known);
     }
 
-    /** Names and values, those of tags and of brokers' own settings too. */
+    /**
+     * Returns the scalar variables by name, including those nested under {@code tags} or {@code placement}, and a
+     * nested {@code broker.rack}.
+     */
     static Map<String, Scalar> of(Part variables) {
         Map<String, Scalar> texts = new LinkedHashMap<>();
         variables.entries().forEach((name, value) -> {

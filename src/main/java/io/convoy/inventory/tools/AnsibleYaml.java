@@ -8,12 +8,12 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Ansible inventories in YAML, and what {@code ansible-inventory --list} prints. */
+/** Reads Ansible inventories in YAML format and the output of {@code ansible-inventory --list}. */
 final class AnsibleYaml implements DocumentTool {
 
     private static final String META = "_meta";
 
-    /** A group below others. */
+    /** A group that has been encountered but not read yet. */
     private record Found(String name, Part content) {}
 
     @Override
@@ -55,7 +55,7 @@ final class AnsibleYaml implements DocumentTool {
                     .childOf(group));
             found.content().at("children").entries().forEach((name, child) -> {
                 hosts.group(name).childOf(group);
-                // An alias may stand for the same group in many places.
+                // Visit each group only once, because an alias may refer to the same group from many places.
                 if (seen.add(
                         name + " " + child.place().line() + ":" + child.place().column())) {
                     groups.add(new Found(name, child));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** {@code aws ec2 describe-instances}. */
+/** Reads the output of {@code aws ec2 describe-instances}. */
 final class AwsInstances implements DocumentTool {
 
     private static final Set<String> GONE = Set.of("shutting-down", "terminated");
@@ -32,7 +32,7 @@ final class AwsInstances implements DocumentTool {
                 : document.at("Reservations").all().stream()
                         .flatMap(reservation -> reservation.at("Instances").all().stream());
         instances.forEach(instance -> {
-            // AWS lists them for an hour after they have gone.
+            // AWS still lists an instance for an hour after its termination.
             if (GONE.contains(instance.in("State", "Name").text())) {
                 gathering.problems().notes().left(instance.place(), "an instance that was terminated");
             } else {

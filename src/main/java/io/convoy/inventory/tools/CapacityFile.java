@@ -6,10 +6,10 @@ import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.Gathering;
 
-/** Cruise Control's {@code capacity.json}: which brokers there are. */
+/** Reads the list of brokers from Cruise Control's {@code capacity.json}. */
 final class CapacityFile implements DocumentTool {
 
-    /** It stands for all brokers that the file does not name. */
+    /** The broker id of the default entry, which applies to all brokers that the file does not list. */
     private static final String ANY = "-1";
 
     @Override

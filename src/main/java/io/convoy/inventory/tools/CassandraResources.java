@@ -8,7 +8,10 @@ import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.Gathering;
 import java.util.List;
 
-/** {@code K8ssandraCluster} and {@code CassandraDatacenter}, the resources of Cassandra's operators for Kubernetes. */
+/**
+ * Reads {@code K8ssandraCluster} and {@code CassandraDatacenter}, the custom resources of the Kubernetes operators for
+ * Cassandra.
+ */
 final class CassandraResources implements DocumentTool {
 
     private static final String ZONE = "topology.kubernetes.io/zone";
@@ -50,7 +53,7 @@ final class CassandraResources implements DocumentTool {
                 .map(rack -> rack.in("nodeAffinityLabels", ZONE).text())
                 .filter(zone -> !zone.isEmpty())
                 .toList();
-        // The operator calls the one rack so that nobody has named.
+        // If no racks are defined, cass-operator creates one named "default".
         new RackSpread(datacenter.at("size").number(), names.isEmpty() ? List.of("default") : names)
                 .addTo(gathering, datacenter.place(), row -> {
                     row.with(Column.CLUSTER, cluster)

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Docker Compose files: their services of Cassandra and Kafka, by the images. */
+/** Reads the Cassandra and Kafka services of a Docker Compose file, which it recognises by their images. */
 final class ComposeFile implements DocumentTool {
 
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?([^/:@]+)(?::([^@]+))?(?:@.*)?");
@@ -48,7 +48,7 @@ final class ComposeFile implements DocumentTool {
             if (kind.isEmpty()
                     || Kinds.isOther(name)
                     || environment.getOrDefault("KAFKA_PROCESS_ROLES", "").equals("controller")) {
-                gathering.problems().notes().left(service.place(), "service '" + name + "' is no node");
+                gathering.problems().notes().left(service.place(), "service '" + name + "' is not a node");
             } else {
                 FactRow row = node(name, service, environment)
                         .with(Column.KIND, kind.get())
@@ -98,7 +98,7 @@ final class ComposeFile implements DocumentTool {
         return row.with(Column.HOST, service.at("hostname").text()).with(Column.HOST, name);
     }
 
-    /** Written as a mapping, or as {@code NAME=value}. */
+    /** Reads a service's environment variables, written either as a mapping or as a list of {@code NAME=value}. */
     private static Map<String, String> environment(Part environment) {
         Map<String, String> values = new LinkedHashMap<>();
         environment.entries().forEach((key, value) -> values.put(key, value.text()));

@@ -4,7 +4,7 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.Part;
 import io.convoy.inventory.gathering.Gathering;
 
-/** A tool whose files are YAML or JSON. */
+/** Recognises and reads one external tool's YAML or JSON documents. */
 interface DocumentTool {
 
     ImportFormat format();

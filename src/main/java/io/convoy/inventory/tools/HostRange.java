@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ansible's ranges of hosts: {@code kafka[01:12].example}, {@code db-[a:f]}, {@code node[1:9:2]}. */
+/** Expands Ansible's host ranges, such as {@code kafka[01:12].example}, {@code db-[a:f]} and {@code node[1:9:2]}. */
 final class HostRange {
 
     static final int MOST = 10_000;
@@ -15,7 +15,10 @@ final class HostRange {
 
     private HostRange() {}
 
-    /** The hosts in their order; no more than {@value #MOST}, and one more where there would be. */
+    /**
+     * Returns the hosts in order. Expansion stops one host past {@value #MAX_HOSTS}, so that the caller can detect an
+     * oversized range.
+     */
     static List<String> of(String pattern) {
         List<String> hosts = new ArrayList<>();
         expand("", pattern, hosts);

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Clusters of Instaclustr: its API's answers, its operator's resources, and what its Terraform provider keeps. */
+/**
+ * Reads Instaclustr clusters from API responses, from its Kubernetes operator's resources and from its Terraform
+ * provider's state.
+ */
 final class InstaclustrClusters implements DocumentTool {
 
     private static final String[] DATACENTERS = {"dataCentres", "data_centres", "data_centre", "dataCenters"};
@@ -54,7 +57,7 @@ final class InstaclustrClusters implements DocumentTool {
             row.with(Column.CLUSTER, name.place(), name.text());
             row.with(Column.KIND, kind.get());
             row.with(Column.VERSION, version.place(), version.text());
-            gathering.guess(row, Column.ENVIRONMENT, environment, "its class of service is called so");
+            gathering.guess(row, Column.ENVIRONMENT, environment, "inferred from the SLA tier");
         };
         List<Part> datacenters = datacenters(cluster);
         for (Part datacenter : datacenters.isEmpty() ? List.of(cluster) : datacenters) {
@@ -70,7 +73,10 @@ final class InstaclustrClusters implements DocumentTool {
                 .orElse(List.of());
     }
 
-    /** The operator keeps the nodes apart from what was ordered. */
+    /**
+     * Returns the datacenter's entry under {@code status}, where the Kubernetes operator lists the running nodes; the
+     * datacenter itself if there is none.
+     */
     private static Part running(Part document, Part datacenter) {
         return datacenters(document.at("status")).stream()
                 .filter(one ->
@@ -79,7 +85,9 @@ final class InstaclustrClusters implements DocumentTool {
                 .orElse(datacenter);
     }
 
-    /** What runs there, in the first forms; the ones behind it are extras. */
+    /**
+     * Returns the first bundle, which names the cluster's software in the older formats. Further bundles are add-ons.
+     */
     private static Part bundle(Part cluster) {
         return cluster.at("bundle", "bundles").all().stream().findFirst().orElseGet(() -> cluster.at("bundle"));
     }

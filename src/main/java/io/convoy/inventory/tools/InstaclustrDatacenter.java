@@ -12,10 +12,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One datacenter of a cluster of Instaclustr, in whichever of its forms.
+ * One datacenter of an Instaclustr cluster, in any of Instaclustr's formats.
  *
- * @param running what runs there, if another part of the document tells it; else the same
- * @param cluster that it is of; its first API, and the first form of its Terraform resources, put the one datacenter in its place
+ * @param spec the datacenter's definition
+ * @param status the part of the document that lists the running nodes; the same as {@code spec} if there is no separate
+ *     one
+ * @param cluster the enclosing cluster; the first API version and the first Terraform resources describe the only
+ *     datacenter directly in it
  */
 record InstaclustrDatacenter(Part written, Part running, Part cluster) {
 
@@ -54,7 +57,7 @@ record InstaclustrDatacenter(Part written, Part running, Part cluster) {
         Part provider = written.at("cloudProvider", "cloud_provider", "provider", "cluster_provider");
         String name =
                 written.equals(cluster) ? "" : written.at("name", "cdcName").text();
-        // The first forms call a datacenter as its region, or have its region in its place.
+        // The older formats name a datacenter after its region, or give the region in place of the datacenter.
         String region = written.at("region", "data_centre").text();
         row.with(
                         Column.PROVIDER,

@@ -10,7 +10,7 @@ import io.convoy.inventory.model.KafkaCluster;
 import java.util.List;
 import java.util.Locale;
 
-/** Strimzi's {@code Kafka} and {@code KafkaNodePool}. */
+/** Reads Strimzi's {@code Kafka} and {@code KafkaNodePool} resources. */
 final class KafkaResources implements DocumentTool {
 
     private static final String CLUSTER = "strimzi.io/cluster";
@@ -51,7 +51,7 @@ final class KafkaResources implements DocumentTool {
                 .label(KafkaCluster.RUN_BY, document.place(), "strimzi");
         listeners(document).forEach(listener -> label(listener, row));
         gathering.add(row);
-        // With node pools, which KRaft always has, it means nothing and may be there all the same.
+        // With node pools, which KRaft always uses, spec.kafka.replicas is ignored but may still be present.
         boolean hasPools = !hasZooKeeper
                 || document.in("metadata", "annotations", POOLS).text().equals("enabled");
         if (!hasPools && kafka.at("replicas").number() > 0) {
@@ -60,7 +60,10 @@ final class KafkaResources implements DocumentTool {
         }
     }
 
-    /** After a migration to KRaft what was said of ZooKeeper may still be there. */
+    /**
+     * Returns whether the cluster has been migrated to KRaft, in which case a leftover {@code zookeeper} section means
+     * nothing.
+     */
     private static boolean isMigrated(Part document) {
         return document.in("metadata", "annotations", "strimzi.io/kraft").text().equals("enabled")
                 || document.in("status", "kafkaMetadataState").text().equals("KRaft");
@@ -72,7 +75,7 @@ final class KafkaResources implements DocumentTool {
                 .toList();
     }
 
-    /** As the running cluster names it, with its protocol. */
+    /** Adds a label with the listener's name, as the running brokers spell it, and its security protocol. */
     private static void label(Part listener, FactRow row) {
         String name = listener.at("name").text().toUpperCase(Locale.ROOT) + "-"
                 + listener.at("port").text();
@@ -85,7 +88,10 @@ final class KafkaResources implements DocumentTool {
                 (asksForPassword ? "SASL_" : "") + (isEncrypted ? "SSL" : "PLAINTEXT"));
     }
 
-    /** Where clients come in without a login; another listener wants one that no resource tells. */
+    /**
+     * Returns the bootstrap servers of a listener without TLS or authentication. Other listeners need credentials that
+     * the resource does not contain.
+     */
     private static String bootstrap(Part document) {
         List<String> open = listeners(document).stream()
                 .filter(listener -> listener.at("tls").text().equals("false") && !listener.has("authentication"))

@@ -15,17 +15,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A virtual machine as its provider describes it. That it is a node, and of which cluster, only its name and tags can say.
+ * A virtual machine as its cloud provider describes it. Only its name and tags can show whether it is a node, and of
+ * which cluster.
  *
- * @param name of its own; where it is empty, its tag {@code Name}
- * @param module of what has made it; its name may tell the environment
+ * @param name the machine's own name; if it is empty, the {@code Name} tag is used
+ * @param module the Terraform module that created the machine, whose name may indicate the environment
  */
 record Machines(String provider, Part name, Part address, Part zone, Part type, Tags tags, String module) {
 
-    /** What tells one machine of a cluster from the others. */
+    /** Matches the numbered suffix that distinguishes the machines of one cluster. */
     private static final String NUMBER = "([-_.]*(node|broker|server|host|instance|vm|member)?[-_.]*\\d+)";
 
-    /** Those that were made together are often called the same: then each is known by its address. */
+    /**
+     * Adds a row for each machine. Machines that were created together often share a name, and are then identified by
+     * their addresses.
+     */
     static void addTo(Gathering gathering, List<Machines> machines) {
         Map<String, Long> names =
                 machines.stream().collect(Collectors.groupingBy(Machines::called, Collectors.counting()));
@@ -46,7 +50,7 @@ record Machines(String provider, Part name, Part address, Part zone, Part type, 
                     .left(
                             address.place(),
                             "machine " + Quoted.of(called)
-                                    + ": neither its name nor a tag speaks of cassandra or kafka");
+                                    + ": neither its name nor a tag mentions cassandra or kafka");
             return;
         }
         FactRow row = FactRow.ofTool(address.place())
@@ -63,11 +67,11 @@ record Machines(String provider, Part name, Part address, Part zone, Part type, 
         gathering.guess(row, Column.CLUSTER, clusterOf(called, place), "no tag names a cluster, but the name may");
         EnvironmentWords.in(module)
                 .ifPresent(environment ->
-                        gathering.guess(row, Column.ENVIRONMENT, environment, "Terraform's module is called so"));
+                        gathering.guess(row, Column.ENVIRONMENT, environment, "inferred from the Terraform module's name"));
         gathering.add(row);
     }
 
-    /** The name without what only this machine, or its zone, is called by. */
+    /** Derives a cluster name by removing the zone and the node's number from the machine's name. */
     private static String clusterOf(String called, String zone) {
         String letter = zone.matches(".*\\d-?[a-z]") ? "|[-_.]\\d?" + zone.charAt(zone.length() - 1) : "";
         String name =

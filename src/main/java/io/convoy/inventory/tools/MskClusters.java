@@ -8,7 +8,10 @@ import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.Gathering;
 import java.util.List;
 
-/** Amazon's Kafka clusters: {@code aws kafka describe-cluster}, {@code describe-cluster-v2}, {@code list-clusters}, Terraform. */
+/**
+ * Reads Amazon MSK clusters from the output of {@code aws kafka describe-cluster}, {@code describe-cluster-v2} and
+ * {@code list-clusters}, and from Terraform state.
+ */
 final class MskClusters implements DocumentTool {
 
     @Override
@@ -21,7 +24,7 @@ final class MskClusters implements DocumentTool {
         return document.has("ClusterInfo", "ClusterInfoList") || isOne(document);
     }
 
-    /** What is left of an answer by {@code --query}. */
+    /** Returns whether the document is a cluster without the response's wrapper, as {@code --query} produces. */
     private static boolean isOne(Part document) {
         return document.has("ClusterArn") && document.has("ClusterName");
     }
@@ -65,7 +68,7 @@ final class MskClusters implements DocumentTool {
                 .addTo(gathering);
     }
 
-    /** The same as Terraform keeps it. */
+    /** Reads a cluster from the attributes of Terraform's {@code aws_msk_cluster} resource. */
     static void terraform(Part attributes, Gathering gathering) {
         Part brokers = attributes.at("broker_node_group_info").all().stream()
                 .findFirst()

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * {@code nodetool status}, {@code describecluster}, {@code info} and {@code version}, together in one file or in several. A ring belongs to the cluster
- * that was named before it.
+ * Reads the output of {@code nodetool status}, {@code describecluster}, {@code info} and {@code version}, in one file
+ * or in several. A ring belongs to the cluster that was last named before it.
  */
 final class NodetoolOutput implements TextTool {
 
@@ -52,7 +52,7 @@ final class NodetoolOutput implements TextTool {
         ring.end();
     }
 
-    /** What has been read so far of the cluster at hand. */
+    /** Parses the output line by line and holds the state of the current cluster. */
     private static final class Ring {
 
         private final Gathering gathering;
@@ -73,7 +73,7 @@ final class NodetoolOutput implements TextTool {
             Matcher node = NODE.matcher(line.text());
             if (line.text().startsWith(INFO)) {
                 gathering.add(row(line));
-                gathering.problems().notes().left(line.place(), "what 'nodetool info' tells of one node");
+                gathering.problems().notes().left(line.place(), "the output of 'nodetool info' for one node");
             } else if (name.matches()) {
                 end();
                 cluster = name.group(1).strip();
@@ -98,7 +98,10 @@ final class NodetoolOutput implements TextTool {
             }
         }
 
-        /** While an upgrade is under way there are several versions: what the oldest cannot do, the cluster cannot. */
+        /**
+         * Adds the oldest version seen for the current cluster. During an upgrade there are several, and the oldest
+         * limits what the cluster can do.
+         */
         private void end() {
             oldest.ifPresent(gathering::add);
             oldest = Optional.empty();
@@ -118,14 +121,14 @@ final class NodetoolOutput implements TextTool {
                     .with(Column.RACK, node.group(5))
                     .with(Column.LOAD, load(node.group(3), String.valueOf(node.group(4))));
             Regions.copyFrom(datacenter, row);
-            // EC2's snitch leaves the -1 of the first region to the rack.
+            // Ec2Snitch omits a region's "-1" from the datacenter's name. The digit is at the start of the rack's name.
             if (provider.equals("aws") && node.group(5).matches("\\d[a-z]")) {
                 Regions.copyFrom(datacenter + "-" + node.group(5).charAt(0), row);
             }
             gathering.add(row);
         }
 
-        /** Old versions write GB and mean GiB. */
+        /** Converts a node's load to the inventory's notation. Old Cassandra versions write GB but mean GiB. */
         private static String load(String number, String unit) {
             return number.equals("?")
                     ? ""

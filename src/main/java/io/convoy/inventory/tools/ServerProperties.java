@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Kafka's {@code server.properties}, of one broker, or of several behind each other. */
+/** Reads Kafka's {@code server.properties} of one broker, or of several brokers concatenated. */
 final class ServerProperties implements TextTool {
 
     private static final Pattern PROPERTY = Pattern.compile("\\s*([A-Za-z][\\w.-]*)\\s*[=:]\\s*(.*?)\\s*");
@@ -55,7 +55,7 @@ final class ServerProperties implements TextTool {
 
     private static void add(Map<String, String> broker, Place place, Gathering gathering) {
         if (broker.getOrDefault("process.roles", "").equals("controller")) {
-            gathering.problems().notes().left(place, "this server is a controller, and no broker");
+            gathering.problems().notes().left(place, "this server is a controller, not a broker");
             return;
         }
         String id = broker.getOrDefault("node.id", broker.getOrDefault("broker.id", ""));
@@ -75,14 +75,14 @@ final class ServerProperties implements TextTool {
         gathering.add(row);
     }
 
-    /** The servers, and behind them the path in which the cluster lives. */
+    /** Splits {@code zookeeper.connect} into the servers and the chroot, and sets both on the row. */
     static void zookeeper(String connect, FactRow row) {
         int slash = connect.indexOf('/');
         row.with(Column.ZOOKEEPER, slash < 0 ? connect : connect.substring(0, slash))
                 .with(Column.CHROOT, slash < 0 || slash == connect.length() - 1 ? "" : connect.substring(slash));
     }
 
-    /** The address is any listener's; the way in is the one that wants no login. */
+    /** Takes the node's address from the first usable listener, and the contact point from the first plaintext one. */
     private static void listeners(Map<String, String> broker, FactRow row) {
         List<String> protocols = List.of(broker.getOrDefault("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT")
                 .split("\\s*,\\s*"));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Terraform's state, and what {@code terraform show -json} makes of it. */
+/** Reads Terraform state files and the output of {@code terraform show -json}. */
 final class Terraform implements DocumentTool {
 
     @Override

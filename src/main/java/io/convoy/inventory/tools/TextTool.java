@@ -3,7 +3,7 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.gathering.Gathering;
 
-/** A tool that writes lines of its own form. */
+/** Recognises and reads one external tool's line-based text format. */
 interface TextTool {
 
     ImportFormat format();

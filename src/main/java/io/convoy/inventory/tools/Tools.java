@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** All tools whose files are read. Each is known by what is in its files, whatever they are called. */
+/** The readers for all supported external formats. A format is recognised by a file's content, not by its name. */
 public final class Tools {
 
-    /** What they print cannot be taken for anything else. */
+    /** The readers for command output, which is distinctive enough to be tried first. */
     private static final List<TextTool> PRINTERS = List.of(new NodetoolOutput(), new TopicDescriptions());
 
-    /** These forms are simple: a document may hold such lines too. */
+    /**
+     * The readers for simple line-based formats. They are tried late, because a YAML document may contain similar
+     * lines.
+     */
     private static final List<TextTool> WRITERS = List.of(new ServerProperties(), new AnsibleIni());
 
     private static final List<DocumentTool> DOCUMENTS = List.of(
@@ -33,17 +36,17 @@ public final class Tools {
 
     private Tools() {}
 
-    /** Whether a text says something of hosts that another file lists: then it is to be read before that. */
+    /** Returns whether the text holds variables for hosts that another file lists. It must be read before that file. */
     public static boolean isAboutHosts(String text) {
         return AnsibleVariables.isOne(text);
     }
 
-    /** Reads what a tool has printed to a terminal; empty where none is known to print so. */
+    /** Reads the terminal output of a command and returns its format; empty if the format is not recognised. */
     public static Optional<ImportFormat> readPrinted(String text, Gathering gathering) {
         return read(PRINTERS, text, gathering);
     }
 
-    /** Reads a file of lines; empty where it is none that is known. */
+    /** Reads a line-based configuration file and returns its format; empty if the format is not recognised. */
     public static Optional<ImportFormat> readLines(String text, Gathering gathering) {
         return read(WRITERS, text, gathering);
     }
@@ -55,7 +58,7 @@ public final class Tools {
         return found.map(TextTool::format);
     }
 
-    /** Reads the documents of one file, each as the tool that it is of; none where no document is known. */
+    /** Reads each document of a file with the matching reader, and returns the formats that were recognised. */
     public static Set<ImportFormat> readDocuments(List<Item> documents, Gathering gathering) {
         Set<ImportFormat> formats = EnumSet.noneOf(ImportFormat.class);
         List<Part> unknown = new ArrayList<>();
@@ -76,7 +79,9 @@ public final class Tools {
         return formats;
     }
 
-    /** Kubernetes lists resources under {@code items}, and APIs answer with plain lists. */
+    /**
+     * Returns the elements of a Kubernetes {@code List} or of a plain list from an API, or else the document itself.
+     */
     private static List<Part> parts(Part document) {
         if (document.item() instanceof Item.Sequence) {
             return document.all();

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code kafka-topics --describe}: which brokers hold something. */
+/** Reads the output of {@code kafka-topics --describe} to find the brokers that hold replicas. */
 final class TopicDescriptions implements TextTool {
 
     private static final Pattern PARTITION =

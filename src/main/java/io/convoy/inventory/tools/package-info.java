@@ -1,4 +1,7 @@
-/** The files and answers of other tools become rows of facts, each recognised by what is in it. Its door is {@link Tools}. */
+/**
+ * Converts the files and output of external tools to rows of cluster data, recognising each format by its content. The
+ * entry point is {@link ExternalFormats}.
+ */
 @NullMarked
 package io.convoy.inventory.tools;
 

@@ -5,7 +5,7 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import java.nio.charset.StandardCharsets;
 
-/** Reads a cluster that a test writes as the keys of one entry of an inventory. */
+/** Parses a cluster from a YAML snippet that holds the keys of one inventory entry. */
 public final class Inventories {
 
     private static final String HEAD = """
@@ -19,7 +19,7 @@ public final class Inventories {
 
     private Inventories() {}
 
-    /** The first of the keys stands on line 7. */
+    /** Returns the cluster with the given keys. In error messages, the first key is on line 7. */
     public static Cluster readCluster(String keys) {
         byte[] file = (HEAD + keys.indent(4)).getBytes(StandardCharsets.UTF_8);
         return new InventoryReader(new ByteSize(1 << 20))

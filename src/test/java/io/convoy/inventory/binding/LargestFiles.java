@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * A process that reads, one after the other, files of the greatest length whose parts are as many as can be. It says what became of
- * each, and dies of the first that takes more memory than it has.
+ * A program that parses inventory files of the maximum size with as many elements as possible, one after another. It
+ * prints the result for each, and dies at the first file that exhausts its heap.
  */
 final class LargestFiles {
 
-    /** One that is to be read all the same. */
+    /** The name of the one file that must be accepted despite its size. */
     static final String FLEET = "ten thousand clusters";
 
     private static final int LONGEST = 16 << 20;
@@ -28,7 +28,10 @@ final class LargestFiles {
 
     private LargestFiles() {}
 
-    /** Each by its beginning, what is repeated, and its end. */
+    /**
+     * Returns a generator for each file, keyed by its name. Most files consist of a prefix, a repeated part and a
+     * suffix.
+     */
     private static Map<String, Supplier<String>> files() {
         Map<String, Supplier<String>> files = new LinkedHashMap<>();
         files.put(FLEET, LargestFiles::fleet);
@@ -47,7 +50,7 @@ final class LargestFiles {
         return files;
     }
 
-    /** The fleet of 2023, over and over under other names. */
+    /** Returns the fleet of 2023, repeated 48 times with different cluster names. */
     private static String fleet() {
         String one = Fleet2023.yaml();
         int clusters = one.indexOf("\n  - name: ");

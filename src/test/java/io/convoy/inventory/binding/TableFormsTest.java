@@ -108,7 +108,7 @@ class TableFormsTest {
                         .guessed())
                 .containsExactly(
                         "line 2: size '1.234 GiB' was read as 1234 GiB",
-                        "line 2: a cluster counts as production where nobody says its environment");
+                        "line 2: a cluster counts as production if no file gives its environment");
     }
 
     @Test

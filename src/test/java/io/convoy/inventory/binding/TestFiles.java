@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads what the tests of this package read. */
+/** Reads test resources and parses inventories for tests. */
 public final class TestFiles {
 
     private static final InventoryReader READER = new InventoryReader(ByteSize.parse("16MiB"));
@@ -33,7 +33,7 @@ public final class TestFiles {
         return READER.read(text.getBytes(StandardCharsets.UTF_8), format, Fleet.DEFAULT_NAME);
     }
 
-    /** The problems of a file, spelled {@code line:column pointer message}; none when it is read. */
+    /** Returns the file's problems as {@code line:column pointer message}. The list is empty if the file is valid. */
     public static List<String> problems(String text, ImportFormat format) {
         return problems(text.getBytes(StandardCharsets.UTF_8), format);
     }

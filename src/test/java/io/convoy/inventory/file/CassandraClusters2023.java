@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The 58 Cassandra clusters of the fleet of 2023. */
+/** Generates the 58 Cassandra clusters of the sample fleet of 2023. */
 final class CassandraClusters2023 {
 
     static final int NODES = 1079;
@@ -71,7 +71,7 @@ final class CassandraClusters2023 {
         int nodesLeft = NODES;
         int last = TEAMS.size() * PURPOSES.size() - 1;
         for (int i = 0; i <= last; i++) {
-            // Every fifth cluster lives in two regions; the last one takes what is left.
+            // Every fifth cluster spans two regions. The last cluster gets the remaining nodes.
             int datacenters = i % 5 == 4 ? 2 : 1;
             int nodes = i == last ? nodesLeft : datacenters * NODES_OF_A_DATACENTER.get(i % 10);
             nodesLeft -= nodes;
@@ -131,7 +131,7 @@ final class CassandraClusters2023 {
         return target;
     }
 
-    /** Says nothing where the defaults say the same. */
+    /** Sets the key only if its value differs from the inventory's default. */
     static void put(Map<String, Object> cluster, String key, String value, String inherited) {
         if (!value.equals(inherited)) {
             cluster.put(key, value);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where {@code inventory/fleet-2023.yaml} comes from: a fleet in the shape of the largest one known to have been moved, with
- * names of its own. The same text on every run; {@link #main} writes it.
+ * Generates {@code inventory/fleet-2023.yaml}: a fleet with invented names, in the shape of the largest one known to
+ * have been migrated. The text is the same on every run, and {@link #main} writes it.
  */
 public final class Fleet2023 {
 
@@ -32,7 +32,10 @@ public final class Fleet2023 {
         return yaml("fleet-2023", 1);
     }
 
-    /** The fleet as many times over, for measurements: clusters of each copy after the first end in its number. */
+    /**
+     * Returns the fleet repeated the given number of times, for benchmarks. From the second copy on, cluster names end
+     * in the copy's number.
+     */
     public static String yaml(String fleet, int copies) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("apiVersion", "convoy/v1");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The 154 Kafka clusters of the fleet of 2023. */
+/** Generates the 154 Kafka clusters of the sample fleet of 2023. */
 final class KafkaClusters2023 {
 
     static final int NODES = 1050;
@@ -117,7 +117,7 @@ final class KafkaClusters2023 {
         return STREAMS.get(index % STREAMS.size()).equals("audit");
     }
 
-    /** The first four streams of every third team share one ZooKeeper. */
+    /** Returns whether the cluster shares a ZooKeeper ensemble, as the first four clusters of every third team do. */
     private static boolean isShared(int index) {
         return index / STREAMS.size() % 3 == 0 && index % STREAMS.size() < 4;
     }

@@ -36,7 +36,9 @@ enum Place2023 {
         return provider.equals("aws");
     }
 
-    /** A present datacenter with its nodes spread over the first zones, as evenly as they go. */
+    /**
+     * Returns a source datacenter whose nodes are spread as evenly as possible over the first {@code zoneCount} zones.
+     */
     Map<String, Object> datacenter(String name, int zoneCount, int nodes, String nodeSize) {
         Map<String, Object> datacenter = new LinkedHashMap<>();
         datacenter.put("name", name);
@@ -46,7 +48,7 @@ enum Place2023 {
         return datacenter;
     }
 
-    /** The datacenter that comes in its place, in the same zones. */
+    /** Returns the datacenter that replaces the named one, in the same zones. */
     Map<String, Object> replacement(String replaced, int zoneCount, int nodes, String nodeSize) {
         Map<String, Object> datacenter = new LinkedHashMap<>();
         datacenter.put("name", replaced + "_new");

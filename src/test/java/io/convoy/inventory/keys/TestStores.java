@@ -25,7 +25,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Keys and certificates for one test, made by the JDK's keytool. */
+/** Creates key stores and trust stores for one test, with the JDK's keytool. */
 public final class TestStores {
 
     public static final String PASSWORD = "store-password-53";
@@ -42,7 +42,7 @@ public final class TestStores {
         }
     }
 
-    /** A key that signs its own certificate, for these addresses. */
+    /** Creates a key store with a self-signed certificate for the given addresses. */
     public TestStores make(String name, List<String> addresses) {
         delete(name);
         return keytool(
@@ -52,7 +52,7 @@ public final class TestStores {
                 "san=" + String.join(",", addresses.stream().map("ip:"::concat).toList()));
     }
 
-    /** A key whose certificate another one has signed, and that ended three days ago. */
+    /** Creates a key store whose certificate was signed by another key and expired three days ago. */
     public TestStores makeExpired(String name, String address) {
         delete(name);
         keytool(name, "issuer", "-ext", "bc:c");
@@ -103,7 +103,7 @@ public final class TestStores {
         }
     }
 
-    /** A store that believes these certificates. */
+    /** Creates a trust store that trusts the root certificates of the named key stores. */
     public TestStores believe(String name, String... keys) {
         delete(name);
         return change(name, believed -> {
@@ -134,7 +134,10 @@ public final class TestStores {
         }
     }
 
-    /** For a server with a key, which believes another one, or the same. */
+    /**
+     * Returns the TLS context of a server that uses the first store's key and trusts the second store. Both may be the
+     * same.
+     */
     public SSLContext context(String key, String believed) {
         try {
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -149,7 +152,10 @@ public final class TestStores {
         }
     }
 
-    /** The {@code data} of a Kubernetes secret with a key, and the certificate of another one to believe. */
+    /**
+     * Returns the {@code data} of a Kubernetes TLS secret with the first store's key, and the second store's
+     * certificate as its CA.
+     */
     public Map<String, String> secret(String key, String believed) throws GeneralSecurityException {
         return Map.of(
                 "tls.key",
@@ -181,7 +187,7 @@ public final class TestStores {
         return folder.resolve(name + ".p12").toString();
     }
 
-    /** As an inventory names it. */
+    /** Returns the references to a store and its password, as an inventory contains them. */
     public Store store(String name) {
         return new Store(
                 new SecretReference("file:" + path(name)),

@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import javax.net.ssl.SSLServerSocket;
 
-/** A port on loopback that reads and says nothing, encrypted or not. */
+/** A listening port on loopback, with or without TLS, that speaks no real protocol. */
 public final class TlsPort implements AutoCloseable {
 
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
@@ -21,7 +21,7 @@ public final class TlsPort implements AutoCloseable {
         thread.start();
     }
 
-    /** One that answers everything with a word of no protocol. */
+    /** Opens an unencrypted port that answers every connection with meaningless text. */
     public static TlsPort plain() throws IOException {
         return new TlsPort(new ServerSocket(0, 50, HERE));
     }
@@ -30,7 +30,7 @@ public final class TlsPort implements AutoCloseable {
         return new TlsPort(server(stores, key, key));
     }
 
-    /** One that wants a certificate which this store believes. */
+    /** Opens a TLS port that requires a client certificate which the named store trusts. */
     public static TlsPort mutual(TestStores stores, String key, String believed) throws IOException {
         SSLServerSocket server = server(stores, key, believed);
         server.setNeedClientAuth(true);
@@ -48,7 +48,7 @@ public final class TlsPort implements AutoCloseable {
                 int unused = client.getInputStream().read();
                 client.getOutputStream().write("What?".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
             } catch (IOException e) {
-                // That client did not like it here, or the test is over.
+                // The client's handshake failed or the test is over; neither needs handling.
             }
         }
     }

@@ -5,7 +5,7 @@ import io.convoy.inventory.model.Target.TargetDatacenter;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes a target that is like another one, but for what a test changes. */
+/** Builds a copy of a migration target in which a test changes some values. */
 public final class TargetBuilder {
 
     private final Target like;
