@@ -7,17 +7,21 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Lets only those classes out of a foreign machine's answer that JMX and the beans Convoy reads are made of.
+ * Restricts the deserialization of a remote JMX response to the classes that JMX and the MBeans read by Convoy need.
  *
- * <p>RMI's client offers no filter for one connection, so this one is the whole JVM's and decides only while the thread reads an
- * answer. It is a supplier of that mark, because a JVM takes one filter and Quarkus' dev mode and tests load this class repeatedly.
+ * <p>RMI's client has no per-connection filter, so this filter is JVM-wide and applies only while a thread-local flag
+ * is set. The filter supplies that flag, because a JVM accepts only one filter while Quarkus' dev mode and tests load
+ * this class repeatedly.
  */
 final class AnswerFilter implements ObjectInputFilter, Supplier<ThreadLocal<Boolean>> {
 
-    /** What the widest answer needs, the ranges of a thousand nodes with 256 tokens each, and room to spare. */
+    /**
+     * Limits that leave ample room for the largest expected response: the token ranges of 1,000 nodes with 256 tokens
+     * each.
+     */
     private static final String LIMITS = "maxdepth=64;maxrefs=4000000;maxbytes=134217728;maxarray=4000000";
 
-    /** The stubs by which JMX is reached, whatever JDK wrote them, and what they hold. */
+    /** The RMI stubs of a JMX server, as any JDK version serializes them, and the classes that they contain. */
     private static final List<String> STUBS = List.of(
             "java.rmi.Remote",
             "java.rmi.dgc.*",
@@ -33,9 +37,11 @@ final class AnswerFilter implements ObjectInputFilter, Supplier<ThreadLocal<Bool
             "javax.management.remote.rmi.RMIServerImpl_Stub",
             "javax.rmi.ssl.SslRMIClientSocketFactory");
 
-    /** Names, descriptions, attributes and notifications of beans; open types are those of MXBeans. */
+    /**
+     * The classes for the names, descriptions, attributes and notifications of MBeans, and the open types of MXBeans.
+     */
     private static final List<String> BEANS = List.of(
-            // Calls toString of whatever it holds.
+            // This exception is a known gadget: it calls toString on whatever it holds.
             "!javax.management.BadAttributeValueExpException",
             "javax.management.*",
             "javax.management.openmbean.*",
@@ -43,8 +49,9 @@ final class AnswerFilter implements ObjectInputFilter, Supplier<ThreadLocal<Bool
             "javax.management.remote.TargetedNotification");
 
     /**
-     * Texts, numbers, dates and collections. Cassandra answers with array lists and hash maps and, for a repair's state, with Guava's
-     * immutable lists. Only these packages, not those below them: there are classes that act when they are read.
+     * Strings, numbers, dates and collections. Cassandra returns array lists, hash maps and, for a repair's state,
+     * Guava's immutable lists. Subpackages are excluded, because some of their classes execute code when they are
+     * deserialized.
      */
     private static final List<String> VALUES = List.of(
             "java.lang.*",
@@ -75,7 +82,7 @@ final class AnswerFilter implements ObjectInputFilter, Supplier<ThreadLocal<Bool
         Status status = judge(info);
         if (status == Status.REJECTED) {
             LOG.warnf(
-                    "What a node answered by JMX is thrown away: it holds %s, at depth %s, after %s objects and %s bytes",
+                    "A node's JMX response was rejected: it contains %s, at depth %s, after %s objects and %s bytes",
                     info.serialClass(), info.depth(), info.references(), info.streamBytes());
         }
         return status;
@@ -98,7 +105,10 @@ final class AnswerFilter implements ObjectInputFilter, Supplier<ThreadLocal<Bool
         return element.isPrimitive();
     }
 
-    /** Of the JDK: a node says so what it objects to, with causes of any kind. */
+    /**
+     * Returns whether the type is an exception class of the JDK. A node reports errors as exceptions, with causes of
+     * any type.
+     */
     private static boolean isException(Class<?> type) {
         Class<?> element = type.isArray() ? type.getComponentType() : type;
         return Throwable.class.isAssignableFrom(element)

@@ -6,7 +6,10 @@ import java.net.Socket;
 import java.time.Duration;
 import jdk.net.ExtendedSocketOptions;
 
-/** Connects to an address as it is. Equal ones share RMI's connections, and its thread for each machine. */
+/**
+ * Opens plain TCP connections directly to an address. Equal instances share RMI's connections and its per-machine
+ * thread.
+ */
 record DirectSockets(String address, Duration limit) implements ForeignSockets {
 
     private static final int KEEP_ALIVE_SECONDS = 60;
@@ -17,7 +20,7 @@ record DirectSockets(String address, Duration limit) implements ForeignSockets {
         try {
             socket.connect(new InetSocketAddress(address, port), Math.toIntExact(limit.toMillis()));
             if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-                // Some networks forget connections that have been silent for a few minutes.
+                // Some networks drop connections that have been idle for a few minutes.
                 socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
             }
             return socket;

@@ -7,10 +7,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Connections to one machine by TLS.
+ * Opens TLS connections to one machine.
  *
- * @param way by which bytes get there
- * @param host whom its certificate has to name, if {@code checksNames}
+ * @param delegate opens the underlying connections
+ * @param host the name that the server's certificate must contain if {@code checksNames} is set
  */
 public record EncryptedSockets(ForeignSockets way, String host, SSLContext context, boolean checksNames)
         implements ForeignSockets {
@@ -22,7 +22,7 @@ public record EncryptedSockets(ForeignSockets way, String host, SSLContext conte
         return encrypted(way.open(port));
     }
 
-    /** A connection on which both sides have agreed; the plain one is closed where they have not. */
+    /** Performs the TLS handshake over an open socket. The socket is closed if the handshake fails. */
     public SSLSocket encrypted(Socket plain) throws IOException {
         try {
             SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);

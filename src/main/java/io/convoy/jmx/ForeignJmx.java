@@ -15,11 +15,15 @@ import javax.management.remote.rmi.RMIConnectionImpl_Stub;
 import javax.management.remote.rmi.RMIConnector;
 import javax.management.remote.rmi.RMIServer;
 
-/** Connects to JMX of other machines. All that is said to them belongs into {@link #read}, so that no answer can do harm here. */
+/**
+ * Connects to the JMX servers of other machines without trusting them. Every call must run inside {@link
+ * #callFiltered}, so that a malicious response cannot exploit deserialization.
+ */
 public final class ForeignJmx {
 
     static {
-        // RMI waits for ever by default; a frozen process keeps its sockets open. Read once, when RMI is first used.
+        // By default RMI waits forever, and a frozen process keeps its sockets open. RMI reads these properties once,
+        // when it is first used.
         setUnlessSet("sun.rmi.transport.tcp.responseTimeout", "20000");
         setUnlessSet("sun.rmi.transport.tcp.handshakeTimeout", "5000");
         setUnlessSet("sun.rmi.transport.connectionTimeout", "30000");
@@ -31,13 +35,16 @@ public final class ForeignJmx {
 
     private ForeignJmx() {}
 
-    /** Something that waits for another machine's answer. */
+    /** An operation that talks to a remote JMX server. */
     @FunctionalInterface
     public interface Conversation<T> {
         T hold() throws IOException, JMException;
     }
 
-    /** Holds a conversation in which answers may consist of known classes only; others end it with an {@link IOException}. */
+    /**
+     * Runs the operation with the deserialization filter active. A response with a class that is not allowed causes an
+     * {@link IOException}.
+     */
     public static <T> T read(Conversation<T> conversation) throws IOException, JMException {
         boolean before = READING.get();
         READING.set(true);
@@ -49,20 +56,21 @@ public final class ForeignJmx {
     }
 
     /**
-     * Opens a connection, within {@link #read}.
+     * Opens a JMX connection. Call this inside {@link #callFiltered}.
      *
-     * <p>By the registry, not by a {@code service:jmx:rmi:///jndi/} URL: Quarkus switches JNDI off, and rightly so.
+     * <p>It queries the RMI registry directly instead of using a {@code service:jmx:rmi:///jndi/} URL, because Quarkus
+     * disables JNDI for security.
      *
-     * @param credentials user and password
+     * @param credentials the user name and the password
      */
     public static JMXConnector connect(String address, int port, Optional<String[]> credentials) throws IOException {
         return connect(address, ForeignSockets.to(address, CONNECT), port, credentials);
     }
 
     /**
-     * As {@link #connect(String, int, Optional)}, through sockets of the caller's: encrypted, or by another way.
+     * Opens a JMX connection through the given sockets, which may use TLS or a tunnel.
      *
-     * @param address only for messages
+     * @param address the machine's address, used only in messages
      */
     public static JMXConnector connect(String address, ForeignSockets sockets, int port, Optional<String[]> credentials)
             throws IOException {
@@ -70,9 +78,10 @@ public final class ForeignJmx {
     }
 
     /**
-     * The same where the registry, which only says on which port the server listens, is reached in another way than the server.
+     * Opens a JMX connection, using different sockets for the RMI registry than for the server. The registry only
+     * reports the server's port.
      *
-     * @param registry nothing secret is sent through these
+     * @param registrySockets the sockets for the registry, over which nothing secret is sent
      */
     public static JMXConnector connect(
             String address, ForeignSockets registry, ForeignSockets sockets, int port, Optional<String[]> credentials)
@@ -106,13 +115,16 @@ public final class ForeignJmx {
 
     private static Map<String, Object> environment(Optional<String[]> credentials) {
         Map<String, Object> environment = new HashMap<>();
-        // One thread per connection less: a broken connection is noticed when it is used.
+        // Disabling the periodic check saves a thread per connection. A broken connection is noticed when it is used.
         environment.put("jmx.remote.x.client.connection.check.period", 0L);
         credentials.ifPresent(login -> environment.put(JMXConnector.CREDENTIALS, login));
         return environment;
     }
 
-    /** Of the JVM's one filter, which another copy of this class may have set. */
+    /**
+     * Installs the JVM-wide filter unless another copy of this class already has, and returns the filter's thread-local
+     * flag.
+     */
     @SuppressWarnings("unchecked")
     private static ThreadLocal<Boolean> mark() {
         if (ObjectInputFilter.Config.getSerialFilter() == null) {

@@ -4,18 +4,21 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Opens connections to the ports of one foreign machine. */
+/** Opens connections to the ports of one remote machine. */
 @FunctionalInterface
 public interface ForeignSockets {
 
     Socket open(int port) throws IOException;
 
-    /** The same machine for a question that it may take hours to answer: RMI has one limit for all connections of a process. */
+    /**
+     * Returns sockets to the same machine for calls that may take hours. RMI itself has only one response timeout for
+     * the whole process.
+     */
     default ForeignSockets patient() {
         return new PatientSockets(this);
     }
 
-    /** To an address as it is, with a limit for connecting, which RMI itself does not have. */
+    /** Returns sockets that connect directly to the address with a connect timeout, which RMI itself lacks. */
     static ForeignSockets to(String address, Duration limit) {
         return new DirectSockets(address, limit);
     }

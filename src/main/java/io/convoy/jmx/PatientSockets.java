@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Connections on which an answer may take days. */
+/** Opens connections whose read timeout is seven days, for JMX calls that block until a long operation ends. */
 record PatientSockets(ForeignSockets way) implements ForeignSockets {
 
     private static final int LONGEST_MILLIS = (int) Duration.ofDays(7).toMillis();
@@ -19,7 +19,7 @@ record PatientSockets(ForeignSockets way) implements ForeignSockets {
         return new PatientSocket(socket);
     }
 
-    /** Whoever sets a limit for answers gets a longer one. */
+    /** A socket wrapper that replaces any requested read timeout with the long one. */
     private static final class PatientSocket extends Socket {
 
         private final Socket socket;
@@ -75,7 +75,7 @@ record PatientSockets(ForeignSockets way) implements ForeignSockets {
 
         @Override
         public void setKeepAlive(boolean on) {
-            // Set when it was opened.
+            // Keep-alive was already enabled when the socket was opened.
         }
     }
 }

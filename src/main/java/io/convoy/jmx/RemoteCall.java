@@ -16,11 +16,11 @@ import java.rmi.server.UID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a foreign machine for a remote object, and takes of the answer only where that one is.
+ * Calls a remote method that returns a remote object, and extracts only that object's port and id from the response.
  *
- * <p>RMI itself would make a stub of the answer, and speak at once to the address in it: that by which the machine is known in its own
- * network, often its loopback, and with the one TLS configuration that a JVM has. The form of what is said is that of the JDK's
- * "Java Remote Method Protocol".
+ * <p>RMI itself would build a stub and immediately contact the address in it, using the JVM's single TLS configuration.
+ * That address is the machine's name in its own network, often its loopback address. The wire format is the JDK's Java
+ * Remote Method Protocol (JRMP).
  */
 final class RemoteCall {
 
@@ -40,11 +40,13 @@ final class RemoteCall {
         this.sockets = sockets;
     }
 
-    /** A method as JRMP names it: by its place in an old interface, or by its hash alone. */
+    /**
+     * A remote method as JRMP identifies it: by its operation number in an old-style interface, or by its hash alone.
+     */
     enum Method {
-        /** Of a registry. */
+        /** The {@code lookup} method of an RMI registry. */
         LOOKUP(2, 4905912898345647071L),
-        /** Of a {@link javax.management.remote.rmi.RMIServer}. */
+        /** The {@code newClient} method of a {@link javax.management.remote.rmi.RMIServer}. */
         NEW_CLIENT(-1, -1089742558549201240L);
 
         private final int place;
@@ -92,7 +94,7 @@ final class RemoteCall {
             if (!well && other instanceof RuntimeException refusal) {
                 throw refusal;
             }
-            // Not in its own words unless it is an exception: lists of lists may be longer than any memory.
+            // Only an exception is quoted in the message, because toString of nested lists could exhaust the memory.
             throw other instanceof Exception cause
                     ? new IOException("The registry on " + address + " has no JMX server (yet): " + cause, cause)
                     : new IOException("Something other than JMX listens on " + address);
@@ -103,7 +105,7 @@ final class RemoteCall {
         }
     }
 
-    /** RMI notes behind each class from where its code may be had: from nowhere. */
+    /** Writes the codebase annotation that RMI expects after each class. It is always null. */
     private static final class Marshalled extends ObjectOutputStream {
 
         Marshalled(OutputStream out) throws IOException {
@@ -135,8 +137,9 @@ final class RemoteCall {
         }
 
         /**
-         * The first that a stub reads of itself is the kind of its reference; then comes what the Javadoc of RemoteObject says. Names
-         * of classes, which are read by the same method, have packages.
+         * Intercepts the deserialization of a stub, which begins with the type of its reference, followed by the fields
+         * that the Javadoc of {@code RemoteObject} specifies. Class names are read by this method too, but cannot be
+         * confused with a type because they include a package.
          */
         @Override
         public String readUTF() throws IOException {
@@ -158,7 +161,7 @@ final class RemoteCall {
         }
     }
 
-    /** Ends the reading of a stub before it exists. */
+    /** Thrown with the stub's port and object id to abort deserialization before the stub is created. */
     private static final class Found extends IOException {
 
         private final int port;

@@ -15,16 +15,19 @@ import java.rmi.server.RemoteObject;
 import java.rmi.server.RemoteRef;
 
 /**
- * A remote object of a foreign machine: the port on which it listens, and its number there.
+ * The port and object id of a remote object on another machine.
  *
- * @param address only for messages
+ * @param address the machine's address, used only in messages
  */
 record RemoteReference(String address, int port, ObjID id) {
 
-    /** What follows the host and the port of a reference that has sockets of its own. */
+    /** The format byte of a serialized reference whose host and port are followed by a socket factory. */
     private static final byte WITH_SOCKETS = 1;
 
-    /** Two clusters may use the same addresses: RMI shares connections only where the sockets are the same. */
+    /**
+     * Adapts the sockets to RMI, which shares connections only between equal factories. That keeps apart two clusters
+     * that use the same addresses.
+     */
     private record Sockets(String address, ForeignSockets sockets) implements RMIClientSocketFactory {
         @Override
         public Socket createSocket(String host, int port) throws IOException {
@@ -32,16 +35,16 @@ record RemoteReference(String address, int port, ObjID id) {
         }
     }
 
-    /** Stands in the written form for sockets that cannot be written. */
+    /** Takes the place of the socket factory, which is not serializable, in the serialized reference. */
     private static final class Placeholder implements Serializable {
         private static final long serialVersionUID = 1;
     }
 
-    /** By which stubs reach the object through these sockets. */
+    /** Builds the RMI reference by which a stub reaches the object through the given sockets. */
     RemoteRef through(ForeignSockets sockets) throws IOException {
         RMIClientSocketFactory own = new Sockets(address, sockets);
-        // The JDK gives sockets of one's own to references to registries only; such a
-        // one can read itself anew as any other.
+        // The JDK's public API accepts a custom socket factory only for registry references. Such a reference can then
+        // be overwritten with any other through readExternal.
         RemoteRef reference = ((RemoteObject) LocateRegistry.getRegistry(address, port, own)).getRef();
         try (ObjectInputStream form = new Form(own)) {
             reference.readExternal(form);
@@ -51,7 +54,7 @@ record RemoteReference(String address, int port, ObjID id) {
         }
     }
 
-    /** As the Javadoc of {@link RemoteObject} specifies it for {@code UnicastRef2}. */
+    /** Serializes this reference as the Javadoc of {@link RemoteObject} specifies for {@code UnicastRef2}. */
     private byte[] written() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream form = new ObjectOutputStream(bytes)) {

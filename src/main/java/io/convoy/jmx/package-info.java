@@ -1,4 +1,7 @@
-/** JMX of foreign machines, read without trusting them: {@link io.convoy.jmx.ForeignJmx} is its door. */
+/**
+ * Reads the JMX servers of other machines without trusting their responses. The entry point is {@link
+ * io.convoy.jmx.UntrustedJmx}.
+ */
 @NullMarked
 package io.convoy.jmx;
 

@@ -20,13 +20,13 @@ import javax.management.remote.rmi.RMIConnectorServer;
 import javax.management.remote.rmi.RMIJRMPServerImpl;
 import javax.net.ssl.SSLContext;
 
-/** JMX on loopback with one bean that answers whatever a test wants. */
+/** A JMX server on loopback with one MBean, which returns the value that a test supplies. */
 public final class JmxServer implements AutoCloseable {
 
     public static final String HOST = "127.0.0.1";
 
     static {
-        // Else stubs name this machine by an address on which nothing listens.
+        // Without this property, RMI stubs name this machine by an address on which nothing listens.
         System.setProperty("java.rmi.server.hostname", HOST);
     }
 
@@ -37,7 +37,7 @@ public final class JmxServer implements AutoCloseable {
     private final Registry registry;
     private final RMIConnectorServer connector;
 
-    /** As JMX shows it. */
+    /** The management interface of the server's MBean. */
     public interface Answer {
         Object getValue();
 
@@ -60,7 +60,7 @@ public final class JmxServer implements AutoCloseable {
         this(bean, answer, LOOPBACK, LOOPBACK);
     }
 
-    /** One that speaks TLS, with a registry that may do so or not, as the JDK's own agent has it. */
+    /** Starts a server that uses TLS. As in the JDK's own agent, the RMI registry may be encrypted or not. */
     public static JmxServer encrypted(ObjectName bean, SSLContext context, boolean withRegistry)
             throws IOException, JMException {
         RMIServerSocketFactory encrypted =
@@ -86,7 +86,7 @@ public final class JmxServer implements AutoCloseable {
         return port;
     }
 
-    /** The registry itself may lie. */
+    /** Replaces the connector in the RMI registry with any object, to imitate a registry that cannot be trusted. */
     @SuppressWarnings("BanJNDI")
     void offer(Remote something) throws IOException {
         registry.rebind("jmxrmi", something);
