@@ -1,4 +1,4 @@
-/** Moves Apache Kafka clusters: how their replicas are reassigned, which is decided here and carried out elsewhere. */
+/** Plans and executes the migration of Apache Kafka clusters. The code is in the subpackages. */
 @NullMarked
 package io.convoy.kafka;
 

@@ -36,15 +36,18 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Asks a cluster what Convoy's login may see and do. It changes nothing. */
+/** Reads what Convoy's login may see and do in a cluster. It changes nothing. */
 public final class AclReader {
 
-    /** No ACL is expected to name this topic, so the answer for it is the authorizer's default. */
+    /** A topic name that no ACL is expected to match, so that describing it reveals the authorizer's default. */
     private static final String PROBE = "convoy-visibility-probe";
 
     private static final String ANY = "*";
 
-    /** A broker that has just died is listed for some more seconds, and must not hold up the poll for long. */
+    /**
+     * The timeout for reading log directories. A broker that has just died is still listed for some seconds, and must
+     * not delay the poll for long.
+     */
     private static final int LOG_DIRS_TIMEOUT_MILLIS = 4_000;
 
     private final Admin admin;
@@ -62,9 +65,9 @@ public final class AclReader {
     }
 
     /**
-     * Reads the log directories of these brokers; one that is down is reported as unread.
+     * Reads the log directories of the given brokers. A broker that is down is reported as unread.
      *
-     * @param suspects topics that were hidden earlier, and stay so until the login may describe them
+     * @param previouslyHidden topics that were hidden earlier; they count as hidden until the login may describe them
      */
     public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects) {
         return readVisibility(brokers, listLiveBrokers(), suspects);
@@ -143,7 +146,10 @@ public final class AclReader {
                 offline.isEmpty() ? Optional.empty() : Optional.of("offline: " + String.join(", ", offline)));
     }
 
-    /** Kafka refuses to describe a forbidden name whether or not the topic exists, so one name stands for each pattern. */
+    /**
+     * Finds the ACL patterns whose topics the login may not describe. Kafka denies a forbidden name whether or not the
+     * topic exists, so one probe name per pattern is enough.
+     */
     private Set<String> findDeniedPatterns(Set<String> listed) {
         KafkaFuture<Collection<AclBinding>> acls =
                 admin.describeAcls(AclBindingFilter.ANY).values();
@@ -185,7 +191,7 @@ public final class AclReader {
         return denied;
     }
 
-    /** Waits for the answer and returns its error if that is an expected one. Any other error is thrown. */
+    /** Waits for the future and returns its error if that is an expected one. Any other error is thrown. */
     private Optional<Throwable> awaitError(KafkaFuture<?> future, String doing, Predicate<Throwable> isExpected) {
         try {
             answers.of(future, doing);

@@ -16,18 +16,22 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
 /**
- * What Convoy's login may do in the source cluster, compared with what a strategy needs.
+ * The operations that Convoy's login may perform in the source cluster, and their comparison with what a strategy
+ * needs.
  *
- * <p>Describe and DescribeConfigs on the cluster, and Describe on every group, are not compared: without them the cluster cannot be
- * observed at all, and that error names the resource.
+ * <p>Describe and DescribeConfigs on the cluster, and Describe on every group, are not compared: without them the
+ * cluster cannot be observed at all, and that error names the resource.
  *
- * @param onCluster empty if the brokers do not report authorized operations
- * @param onTopics of the listed topics for which the brokers report them
+ * @param onCluster the operations allowed on the cluster; empty if the brokers do not report authorized operations
+ * @param onTopics the operations allowed on each listed topic for which the brokers report them
  */
 public record LoginRights(
         Optional<Set<AclOperation>> onCluster, Map<String, Set<AclOperation>> onTopics, TopicVisibility visibility) {
 
-    /** An ACL on {@code Topic:*} would end the open access of every other client to the topics that have no ACL yet. */
+    /**
+     * The remedy for missing rights. It warns against new ACLs, because one on {@code Topic:*} would end every other
+     * client's open access to the topics that have no ACL yet.
+     */
     public static final String HOW_TO_GRANT =
             "Make Convoy's login a super user, or grant it the ACLs in docs/kafka-guards.md."
                     + " With allow.everyone.if.no.acl.found=true, add ACLs only to resources that already have one.";
@@ -36,7 +40,7 @@ public record LoginRights(
         onTopics = Map.copyOf(onTopics);
     }
 
-    /** Lists what a move within one cluster lacks. */
+    /** Lists the missing rights for a migration within one cluster. */
     public List<Finding> checkSharedCluster(Cluster cluster) {
         List<Finding> findings = checkVisibility();
         Stream.of(AclOperation.ALTER, AclOperation.ALTER_CONFIGS)
@@ -58,7 +62,7 @@ public record LoginRights(
         return findings;
     }
 
-    /** Lists what a move into a second cluster lacks in the source. */
+    /** Lists the missing rights in the source for a migration to a second cluster. */
     public List<Finding> checkTwoClusters() {
         List<Finding> findings = checkVisibility();
         checkTopics(AclOperation.READ, InternalTopics::isNone, "to verify that their last records are copied or read")

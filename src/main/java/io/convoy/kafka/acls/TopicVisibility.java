@@ -44,7 +44,7 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
         }
     }
 
-    /** Names the loss of each hidden topic. */
+    /** Returns a data-loss objection for each hidden topic. */
     public List<StepObjection> listHiddenTopics() {
         return hidden.stream()
                 .map(topic -> StepObjection.loss(
@@ -55,7 +55,10 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
                 .toList();
     }
 
-    /** Also names what may be hidden on a broker that could not be read: there an empty listing proves nothing. */
+    /**
+     * Returns a data-loss objection for each hidden topic. If a broker could not be read, each denied pattern gets one
+     * too, because an empty listing then proves nothing.
+     */
     public List<StepObjection> listLosses(int expectedBrokers) {
         List<StepObjection> losses = new ArrayList<>(listHiddenTopics());
         if (!isComplete(expectedBrokers)) {
@@ -69,7 +72,7 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
         return losses;
     }
 
-    /** Tells whether every log directory of so many brokers was read. */
+    /** Returns whether all log directories of the expected number of brokers were read. */
     public boolean isComplete(int expectedBrokers) {
         return brokers.size() >= expectedBrokers && listUnreadBrokers().isEmpty();
     }

@@ -1,4 +1,6 @@
-/** Finds out what a cluster's ACLs hide from Convoy's login or deny to it. Begin with {@link TopicVisibility}. */
+/**
+ * Finds out what a cluster's ACLs hide from Convoy's login or deny to it. The entry point is {@link TopicVisibility}.
+ */
 @NullMarked
 package io.convoy.kafka.acls;
 

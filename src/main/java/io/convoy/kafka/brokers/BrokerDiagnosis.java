@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What is the matter with one broker. Pure. */
+/** Derives the status of individual brokers from a snapshot of their cluster. It performs no I/O. */
 record BrokerDiagnosis(KafkaView view) {
 
-    /** What the inventory says of a node. */
+    /** Whether the inventory lists a node as part of the current cluster or of its target. */
     enum Standing {
         PRESENT,
         TO_COME
@@ -73,7 +73,9 @@ record BrokerDiagnosis(KafkaView view) {
                                 "No broker is alive at its address; replicas of brokers " + missed + " are missing"));
     }
 
-    /** Brokers that have replicas and are not alive; of which node each is, a cluster does not know. */
+    /**
+     * Returns the brokers that have replicas but are not alive. The cluster does not know to which nodes they belong.
+     */
     private Set<BrokerId> missed() {
         Set<BrokerId> holders = view.partitions().stream()
                 .flatMap(partition -> partition.replicas().assigned().stream())

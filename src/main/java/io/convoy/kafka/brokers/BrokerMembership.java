@@ -26,11 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets no broker go that has a replica, and no controller that has a vote. What came to such brokers since they were emptied, while
- * people were cutting over, moves after the rest, as often as needed.
+ * Prevents the retirement of a broker that has a replica, or of a controller that is a voter. Replicas that arrived on
+ * such brokers after they were drained, for example during the cutover, are moved away as often as needed.
  *
- * <p>Nodes of a cluster that goes on have numbers in their plan, unless it is an old one: then partitions have moved. Those of one
- * that is given up as a whole have none: all that it holds was read to its end, or copied, before.
+ * <p>If the cluster survives the migration, the plan has broker ids for its nodes. Plans of earlier releases do not,
+ * and are recognised by having moved partitions. A cluster that is retired as a whole has no ids in the plan and is not
+ * checked, because all its data was consumed or copied before.
  */
 @Singleton
 public final class BrokerMembership implements Membership {
@@ -93,7 +94,10 @@ public final class BrokerMembership implements Membership {
                 .map(outcome -> paced(outcome, alive.brokers().size()));
     }
 
-    /** Each look reads every partition of the cluster, and people may need an hour to stop brokers: a large one is asked less often. */
+    /**
+     * Lengthens the delay before the next poll in proportion to the cluster's size. Each poll reads every partition,
+     * and an operator may need an hour to stop the brokers.
+     */
     static Outcome paced(Outcome outcome, int brokers) {
         Duration rest = REST_PER_BROKER.multipliedBy(brokers);
         if (outcome instanceof Outcome.NeedsOperator needs
@@ -115,7 +119,10 @@ public final class BrokerMembership implements Membership {
                 || cluster.target().map(Target::strategy).equals(Optional.of(SharedClusterPlan.STRATEGY));
     }
 
-    /** Why nobody can tell whether a node holds anything: its plan has no number for it, and it is down. */
+    /**
+     * Explains why a node may still hold replicas: it is down and the plan has no broker id for it, while brokers with
+     * replicas are down too. Returns empty if there is no such node.
+     */
     static Optional<String> unknown(List<PlannedNode> nodes, LiveBrokers alive, Map<BrokerId, Long> replicas) {
         List<BrokerId> down = replicas.keySet().stream()
                 .filter(broker -> alive.broker(broker.value()).isEmpty())
@@ -128,7 +135,10 @@ public final class BrokerMembership implements Membership {
                         + ", which have replicas. It is not deleted as long as it may be one of them: start it again");
     }
 
-    /** Those of the plan and those that run there now: a node that was made anew meanwhile may have got another number. */
+    /**
+     * Returns the nodes' broker ids from the plan, together with the ids now running at their addresses. A node that
+     * was recreated may have a different id.
+     */
     static Set<Integer> ids(List<PlannedNode> nodes, LiveBrokers alive) {
         return nodes.stream()
                 .flatMap(node -> Stream.concat(node.number().stream(), running(node, alive).stream()))

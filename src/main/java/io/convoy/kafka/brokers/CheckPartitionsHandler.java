@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks once more, just before anything is done, whether the cluster can be moved: by all the rules by which it was planned. */
+/** Repeats the planning checks against the live cluster, immediately before the migration changes anything. */
 @Singleton
 public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions> {
 

@@ -14,15 +14,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How brokers that have been emptied stay empty. One that is up may get a partition and its records a moment after the last look, so it
- * stops and is looked at again before its disk goes. KRaft gives replicas even to one that has stopped, until it is unregistered.
+ * Ensures that drained brokers stay empty until they are deleted.
+ *
+ * <p>A running broker may receive a new partition and its records just after the last check, so it is stopped and
+ * checked again before its disk is deleted. KRaft assigns replicas even to a stopped broker, until the broker is
+ * unregistered.
  */
 record EmptyBrokers(Provisioners provisioners) {
 
     private static final Duration SOON = Duration.ofMillis(500);
     private static final Duration LATER = Duration.ofSeconds(2);
 
-    /** Has those stop that the cluster takes for alive; empty where there is none. */
+    /**
+     * Asks the provisioner to stop the brokers that the cluster still considers alive. Returns the outcome to report,
+     * or empty if there are none.
+     */
     Optional<Outcome> stop(Cluster cluster, List<NodeOrder> up) {
         List<String> details = new ArrayList<>();
         List<String> instructions = new ArrayList<>();
@@ -53,7 +59,7 @@ record EmptyBrokers(Provisioners provisioners) {
                 : "still runs";
     }
 
-    /** Those of the leaving that may be unregistered. */
+    /** Returns the leaving brokers that can be unregistered, because they are down and have no replicas. */
     static List<BrokerId> stopped(Set<Integer> leaving, LiveBrokers alive, Set<BrokerId> holders) {
         return leaving.stream()
                 .filter(id -> alive.broker(id).isEmpty())

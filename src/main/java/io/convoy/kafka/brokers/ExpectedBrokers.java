@@ -22,10 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which brokers may be alive, and which controllers vote, at one position of a plan. Pure.
+ * The brokers that may be alive, and the controllers that should vote, at one position in a plan. It is used to detect
+ * drift and performs no I/O.
  *
- * <p>Those that the plan found, each in its rack, until they have been forgotten; and, once they are being made, the new ones. A
- * broker that is not there may be down, and is no difference. Votes are judged once a step has set them, and none is about to.
+ * <p>The brokers found at planning time are expected in their racks until they are unregistered. The new brokers are
+ * expected once provisioning has begun. A missing broker may just be down and is not a difference. Voters are compared
+ * only after a step has set them, and while no step is changing them.
  */
 final class ExpectedBrokers {
 
@@ -57,7 +59,7 @@ final class ExpectedBrokers {
                         .toList());
     }
 
-    /** Such a controller has lost its vote before. */
+    /** Returns whether the controller's node has been retired, in which case it was removed from the voters first. */
     private static boolean isDeleted(int voter, Position at) {
         return at.done(RetireNodes.class)
                 .flatMap(retire -> retire.nodes().stream())

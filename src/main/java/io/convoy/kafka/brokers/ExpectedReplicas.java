@@ -19,12 +19,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Where replicas may be at one position of a plan, and who may move them. Pure.
+ * The replica placement that is expected at one position in a plan. It is used to detect drift and performs no I/O.
  *
  * <ol>
- *   <li>While a step checks or moves partitions, or moves them away before it discards brokers: anywhere. That step sees by itself what others do, and waits for them.
- *   <li>Else nobody moves any.
- *   <li>Brokers that the move has emptied stay empty, for they are about to go: on the way there the old ones, back the new.
+ * <li>While a step checks or moves partitions, or drains brokers before retiring them, any placement is accepted. That
+ * step detects external reassignments itself and waits for them.
+ * <li>At all other times, no reassignment may be running.
+ * <li>Drained brokers must stay empty, because they are about to be deleted. These are the old brokers in a forward run
+ * and the new ones in a rollback.
  * </ol>
  */
 final class ExpectedReplicas {

@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Waits for the brokers of a new cluster, and checks its id and their settings before it gets a topic. */
+/**
+ * Waits for the brokers of a new cluster, and checks the cluster's id and their settings before any topic is created.
+ */
 @Singleton
 public class FoundClusterHandler implements StatelessHandler<FoundCluster> {
 
-    /** Plans of earlier releases ordered their own values for these keys, without recording them in this step. */
+    /** The settings for which plans of earlier releases chose their own values without recording them in this step. */
     private static final Set<String> ORDERED_BY_EARLIER_RELEASES = Set.of(
             "auto.create.topics.enable",
             "default.replication.factor",

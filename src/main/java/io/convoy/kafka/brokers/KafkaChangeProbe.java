@@ -14,7 +14,10 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Compares brokers, votes and replicas of a shared cluster in a run with what its plan makes of them. */
+/**
+ * Detects drift during a shared-cluster migration by comparing the live brokers, voters and replicas with what the plan
+ * expects.
+ */
 @Singleton
 public final class KafkaChangeProbe implements ChangeProbe {
 

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** Looks at every broker of a Kafka cluster that the inventory names, those that are still to come included. */
+/**
+ * Reports the status of every Kafka broker in a cluster's inventory entry, including target brokers that do not exist
+ * yet.
+ */
 @Singleton
 final class KafkaStatusProbe implements StatusProbe {
 
@@ -54,7 +57,10 @@ final class KafkaStatusProbe implements StatusProbe {
         return nodes(cluster, source.orElse(either), destination.orElse(either));
     }
 
-    /** Two clusters may be on their way of which one is not there yet, or any more. */
+    /**
+     * Reads the cluster in one datacenter, or records the failure and returns empty. In a two-cluster migration, one
+     * side may not exist yet or may already be deleted.
+     */
     private Optional<BrokerDiagnosis> seen(Cluster cluster, Datacenter side, List<String> unseen) {
         try {
             return Optional.of(

@@ -16,12 +16,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Partitions that came to brokers after these had been emptied: topics that somebody made meanwhile. */
+/**
+ * Moves away the replicas that were placed on brokers after those had been drained, typically by topics created in the
+ * meantime.
+ */
 record LateReplicas(MovePartitionsHandler mover) {
 
     private static final Duration AT_ONCE = Duration.ofMillis(200);
 
-    /** Brings them nearer to the brokers that stay. */
+    /** Advances the reassignment from the leaving brokers to the remaining ones by one poll. */
     Outcome moveFrom(Collection<Integer> leaving, LiveBrokers alive, Set<BrokerId> holders, StepContext context) {
         if (leaving.containsAll(alive.ids())) {
             return new Outcome.Blocked(
@@ -35,7 +38,10 @@ record LateReplicas(MovePartitionsHandler mover) {
                 : told(outcome);
     }
 
-    /** One that is down and has replicas stays too: the move waits for it, and in the end goes on without it. */
+    /**
+     * Returns the brokers that remain in the cluster. One that is down but has replicas is included: the reassignment
+     * waits for it, and eventually continues without it.
+     */
     static List<Integer> staying(Collection<Integer> leaving, LiveBrokers alive, Set<BrokerId> holders) {
         return Stream.concat(alive.ids().stream(), holders.stream().map(BrokerId::value))
                 .filter(id -> !leaving.contains(id))

@@ -16,16 +16,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Votes of controllers that are about to be deleted. Such a controller stops first and keeps its disk, then it loses its vote: one
- * that runs with {@code controller.quorum.auto.join.enable} would take it back, and a broker that has given up the lead finds no
- * controller any more, so that requests through it hang. One at a time, the active one last.
+ * Removes controllers that are about to be deleted from the quorum's voters, one at a time and the active controller
+ * last.
+ *
+ * <p>Each controller is stopped first, keeping its disk, and is removed afterwards. A running one would rejoin if
+ * {@code controller.quorum.auto.join.enable} is set. Also, a combined broker that has given up the leadership no longer
+ * finds a controller, so that requests through it hang.
  */
 record LateVotes(Provisioners provisioners) {
 
     private static final Duration SOON = Duration.ofMillis(500);
     private static final Duration LATER = Duration.ofSeconds(2);
 
-    /** What is done about the first of these that has a vote; empty where none has. */
+    /**
+     * Advances the removal of the next voter among these nodes. Returns the outcome to report, or empty if none of them
+     * is a voter.
+     */
     Optional<Outcome> of(Collection<Integer> asked, LiveCluster live, RetireNodes step, StepContext context) {
         return live.quorum().flatMap(quorum -> quorum.nextToGo(asked::contains)
                 .map(voter ->

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Has the cluster forget brokers that have stopped, and never one that has a replica. */
+/** Unregisters stopped brokers from the cluster. It never unregisters one that has a replica. */
 @Singleton
 public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
 
@@ -45,7 +45,10 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
                 + Counted.of(step.brokers().size(), "broker") + " of " + step.datacenter());
     }
 
-    /** Why some broker may not be forgotten, or not yet. */
+    /**
+     * Returns the outcome to report if a broker still has replicas or is still running; empty if all may be
+     * unregistered.
+     */
     static Optional<Outcome> obstacle(List<PlannedBroker> leaving, Map<BrokerId, Long> replicas, LiveBrokers alive) {
         return leaving.stream()
                 .flatMap(broker -> obstacle(broker, replicas, alive).stream())

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 
-/** Changes the quorum by one voter at a time: new ones come first, old ones go then, the active controller last. */
+/**
+ * Changes the KRaft quorum by one voter at a time. It adds the new voters first, then removes the old ones, and the
+ * active controller last.
+ */
 @Singleton
 public class MoveControllersHandler implements StatelessHandler<MoveControllers> {
 
@@ -60,8 +63,8 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
         }
         if (surplus.isPresent()) {
             live.removeVoter(surplus.get());
-            // For a moment nobody leads. Who is asked then may pass the question on to
-            // the old leader, which stays silent.
+            // After the leader is removed, there is briefly none. A broker may then forward a request to the old
+            // leader, which never replies, so wait longer.
             return Outcome.waiting(
                     "Controller " + surplus.get().id() + " gives up its vote",
                     surplus.get().id() == quorum.leader() ? LATER : SOON);
@@ -88,7 +91,7 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
                 .findFirst();
     }
 
-    /** The leader's listeners, at the new one's address. */
+    /** Returns the endpoints for a new voter: the leader's listeners and ports, with the new voter's host. */
     private static Set<RaftVoterEndpoint> endpoints(String host, Quorum quorum) {
         return quorum.endpoints().stream()
                 .map(endpoint -> new RaftVoterEndpoint(endpoint.listener(), host, endpoint.port()))

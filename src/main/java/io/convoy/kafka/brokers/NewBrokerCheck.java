@@ -17,9 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks new brokers before they get any data: all are registered, and their effective settings match the source and the plan.
+ * Checks new brokers before they get any data: all must be registered, and their effective settings must match the
+ * source and the plan.
  *
- * @param planned the settings that the plan orders instead of the source's
+ * @param plannedSettings the settings in which the plan deliberately departs from the source
  */
 record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String, String> planned) {
 

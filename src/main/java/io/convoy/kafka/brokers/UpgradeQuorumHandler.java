@@ -10,7 +10,10 @@ import io.convoy.plan.model.KafkaStep.UpgradeQuorum;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Makes a static quorum a dynamic one, and believes it only when its voters say so: 3.9 answers yes and does not do it. */
+/**
+ * Upgrades a static KRaft quorum to a dynamic one. The step is done only when the voters report directory ids, because
+ * Kafka 3.9 acknowledges the request without applying it.
+ */
 @Singleton
 class UpgradeQuorumHandler implements StatelessHandler<UpgradeQuorum> {
 

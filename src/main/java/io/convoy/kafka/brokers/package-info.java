@@ -1,6 +1,6 @@
 /**
- * Brokers and controllers come and go; each is looked at as long as it is there. Nobody imports it: the container
- * finds what is in it.
+ * The step handlers and probes that add, monitor and remove Kafka brokers and controllers. No other package imports
+ * this one; its beans are discovered by CDI.
  */
 @NullMarked
 package io.convoy.kafka.brokers;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 
-/** Reads and adds to the rules of who may do what in a running cluster. */
+/** Reads the ACLs, quotas and SCRAM users of a running cluster, and adds ACLs and quotas to it. */
 public final class AccessAdmin {
 
     private final Admin admin;
@@ -42,7 +42,10 @@ public final class AccessAdmin {
         return new AccessRules(acls(), quotas, users, untold);
     }
 
-    /** Brokers tell quotas from 2.6 on and users from 2.7 on, those of KRaft from 3.5 on. */
+    /**
+     * Runs the request, or records the feature as unsupported and returns an empty map. Brokers describe quotas from
+     * 2.6 on and SCRAM users from 2.7 on, or from 3.5 on with KRaft.
+     */
     static <K, V> Map<K, V> told(String what, List<String> untold, Supplier<Map<K, V>> question) {
         try {
             return question.get();
@@ -71,7 +74,7 @@ public final class AccessAdmin {
         answers.of(admin.createAcls(acls).all(), "adding " + acls.size() + " ACLs");
     }
 
-    /** Keys that are not named stay as they are. */
+    /** Sets the given quota values. Quota keys that are not given stay unchanged. */
     public void setQuotas(Map<ClientQuotaEntity, Map<String, Double>> quotas) {
         answers.of(
                 admin.alterClientQuotas(quotas.entrySet().stream()

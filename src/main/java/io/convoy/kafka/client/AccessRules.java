@@ -13,12 +13,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Who may do what in a cluster, and how much of it.
+ * The ACLs, quotas and SCRAM users of a cluster.
  *
- * @param acls empty where the cluster has no authorizer, which lets everybody do everything
- * @param quotas by whom they are for; the values by Kafka's own keys, for example {@code producer_byte_rate} in bytes a second
- * @param users who log in by SCRAM; Kafka keeps their passwords to itself
- * @param untold what the cluster has too old a version to tell, in words
+ * @param acls the ACLs; empty if the cluster has no authorizer and therefore allows everything
+ * @param quotas the quota values of each entity, by Kafka's own keys, such as {@code producer_byte_rate} in bytes per
+ *     second
+ * @param users the names of the SCRAM users; Kafka does not reveal their passwords
+ * @param unsupported the names of the features that the cluster's version is too old to describe
  */
 public record AccessRules(
         Optional<Set<AclBinding>> acls,
@@ -35,13 +36,16 @@ public record AccessRules(
         untold = List.copyOf(untold);
     }
 
-    /** Of a cluster that tells all of it. */
+    /** Creates the rules of a cluster that can describe all of these features. */
     public AccessRules(
             Optional<Set<AclBinding>> acls, Map<ClientQuotaEntity, Map<String, Double>> quotas, Set<String> users) {
         this(acls, quotas, users, List.of());
     }
 
-    /** The same, and whoever may read a topic, or may not, is treated alike at its copy, which has this before its name. */
+    /**
+     * Returns these rules with each read ACL on a topic, allowing or denying, duplicated for the topic's mirrored copy,
+     * whose name has the given prefix.
+     */
     public AccessRules withCopies(String prefix) {
         return prefix.isEmpty()
                 ? this

@@ -72,19 +72,27 @@ final class BrokerConfigReader {
                 settings, secrets, List.of(), new BrokerFile.Running(effective, clusterWide, release(config)));
     }
 
-    /** Throttles and cordons belong to a reassignment, not to the broker. */
+    /**
+     * Returns whether the setting is a throttle or cordon, which belongs to a reassignment rather than to the broker.
+     */
     private static boolean isTemporary(String key) {
         return key.contains(".throttled.") || key.equals("cordoned.log.dirs");
     }
 
-    /** The default of the protocol version is the broker's own release, whichever version the operator has pinned. */
+    /**
+     * Derives the broker's release from the default of the protocol version, which does not depend on the version that
+     * the operator has pinned.
+     */
     private static Optional<String> release(Config config) {
         return Optional.ofNullable(config.get(PROTOCOL_VERSION))
                 .flatMap(entry -> value(entry, ConfigSource.DEFAULT_CONFIG))
                 .map(version -> version.replaceFirst("-.*", ""));
     }
 
-    /** An entry's own source is that of its first synonym, which may be another key, so the synonyms decide where there are any. */
+    /**
+     * Returns the entry's value from the given source. The synonyms decide if there are any, because an entry's own
+     * source is that of its first synonym, which may be another key.
+     */
     private static Optional<String> value(ConfigEntry entry, ConfigSource source) {
         return entry.synonyms().isEmpty()
                 ? Optional.ofNullable(entry.value()).filter(value -> entry.source() == source)

@@ -13,22 +13,29 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 
-/** What a Kafka client needs to be let in. Secrets are read each time anew and kept by nobody but the client. */
+/**
+ * Builds the connection and security properties of a Kafka client. Secrets are read again for each client and are not
+ * cached.
+ */
 public final class ClientSettings {
 
     private static final String MODULES = "org.apache.kafka.common.security.";
 
     private final Map<String, String> environment;
 
-    /** @param environment where {@code env:} references are looked up */
+    /**
+     * Creates the builder of client properties.
+     *
+     * @param environment the variables in which {@code env:} references are looked up
+     */
     public ClientSettings(Map<String, String> environment) {
         this.environment = environment;
     }
 
     /**
-     * In the keys of Kafka's clients.
+     * Returns the Kafka client properties for the connection.
      *
-     * @throws NotLetInException where a secret is not to be had, or a store cannot be opened
+     * @throws KafkaAccessException if a secret cannot be read or a store cannot be opened
      */
     public Map<String, Object> of(KafkaConnection way) {
         KafkaSecurity security = way.security();
@@ -58,7 +65,10 @@ public final class ClientSettings {
         return settings;
     }
 
-    /** A PEM file as a whole has none; the key in it may. */
+    /**
+     * Returns the password properties for a key store. A PEM file has no store password, but the key in it may have
+     * one.
+     */
     private static Map<String, Object> keyPasswords(StoreFiles.Opened keys, String password) {
         return keys.isPem()
                 ? Map.of(SslConfigs.SSL_KEY_PASSWORD_CONFIG, password)
@@ -92,7 +102,7 @@ public final class ClientSettings {
                 way.place() + ".securityProtocol needs a login, but " + way.place() + ".credentials is not set");
     }
 
-    /** The login as Kafka's {@code sasl.jaas.config} has it. */
+    /** Formats a login as the value of Kafka's {@code sasl.jaas.config}. */
     public static String jaas(Mechanism mechanism, String user, String password) {
         String module = mechanism == Mechanism.PLAIN ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         return MODULES + module + " required username=\"" + user + "\" password=\"" + password + "\";";

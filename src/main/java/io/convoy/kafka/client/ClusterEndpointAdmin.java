@@ -38,7 +38,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** One of two clusters between which topics and clients move: what is in it, and how far it was read. */
+/**
+ * Reads and changes the topics, offsets and consumer groups of one Kafka cluster, usually the source or the target of a
+ * two-cluster migration.
+ */
 public final class ClusterEndpointAdmin implements LogReader {
 
     private static final Duration POLL = Duration.ofMillis(500);
@@ -48,7 +51,7 @@ public final class ClusterEndpointAdmin implements LogReader {
     private final KafkaLook.Answers answers;
     private final Opening readers;
 
-    /** Opens consumers of no group, which see committed records only. */
+    /** Creates consumers that belong to no group and read only committed records. */
     interface Opening {
         Consumer<byte[], byte[]> open();
     }
@@ -67,7 +70,7 @@ public final class ClusterEndpointAdmin implements LogReader {
         return new KafkaLook(admin, answers).brokers();
     }
 
-    /** Its controllers; empty where ZooKeeper keeps the metadata. */
+    /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */
     public Optional<Quorum> quorum() {
         return new KafkaLook(admin, answers).quorum();
     }
@@ -77,7 +80,7 @@ public final class ClusterEndpointAdmin implements LogReader {
         return new BrokerConfigReader(admin, answers).read(brokers);
     }
 
-    /** Every topic but internal ones, ordered by name. */
+    /** Lists all topics except internal ones, sorted by name. */
     public List<TopicShape> topics() {
         Map<String, TopicDescription> described = described();
         Map<String, Map<String, String>> settings = settings(described.keySet());
@@ -116,7 +119,10 @@ public final class ClusterEndpointAdmin implements LogReader {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 
-    /** Bare ones, with the broker's defaults. */
+    /**
+     * Creates the topics with their partition counts and replication factors, but with the broker's default
+     * configuration.
+     */
     public void create(Collection<TopicShape> topics) {
         List<NewTopic> fresh = topics.stream()
                 .map(topic -> new NewTopic(topic.name(), topic.partitions(), (short) topic.replicationFactor()))
@@ -156,7 +162,7 @@ public final class ClusterEndpointAdmin implements LogReader {
         Map<TopicPartition, ListOffsetsResultInfo> starts = offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, ListOffsetsResultInfo> ends = offsets(partitions, OffsetSpec.latest());
         Map<PartitionId, LogSpan> logs = new HashMap<>();
-        // Retention may go on between the two questions.
+        // Retention may delete records between the two requests.
         ends.forEach((partition, end) -> {
             ListOffsetsResultInfo start = starts.getOrDefault(partition, end);
             logs.put(id(partition), new LogSpan(start.offset(), Math.max(start.offset(), end.offset())));
@@ -178,7 +184,7 @@ public final class ClusterEndpointAdmin implements LogReader {
                 .toList();
     }
 
-    /** Of those it is not known how far they have read. */
+    /** Lists the share groups and streams groups, whose read positions Convoy cannot determine. */
     public List<OtherGroup> otherGroups() {
         return LiveGroups.others(admin, answers);
     }
@@ -208,8 +214,8 @@ public final class ClusterEndpointAdmin implements LogReader {
     }
 
     /**
-     * Whether no record that a consumer would get lies between an offset and the end: transactions leave marks and withdrawn
-     * records there, which are never delivered and never committed as read.
+     * Returns whether no deliverable record lies between an offset and the end. Transactions leave markers and aborted
+     * records in the log, which consumers never receive and never commit.
      */
     @Override
     public boolean isReadTo(PartitionId partition, long from, long end) {
@@ -229,17 +235,17 @@ public final class ClusterEndpointAdmin implements LogReader {
         }
     }
 
-    /** Lets another reader use this connection, for example {@code through(AclReader::new)}. */
+    /** Applies a function to this cluster's admin client, for example {@code withAdmin(AclReader::new)}. */
     public <T> T through(BiFunction<Admin, KafkaLook.Answers, T> reader) {
         return reader.apply(admin, answers);
     }
 
-    /** Who may do what here. */
+    /** Returns the client for this cluster's ACLs, quotas and SCRAM users. */
     public AccessAdmin access() {
         return new AccessAdmin(admin, answers);
     }
 
-    /** What a MirrorMaker says that copies a source to here. */
+    /** Returns a reader for the state of the MirrorMaker that copies the given source to this cluster. */
     public MirrorLook mirror(String source) {
         return new MirrorLook(readers, source);
     }

@@ -16,8 +16,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 
 /**
- * Keeps new partitions off brokers that are to go, where Kafka can do it: from 4.3 on, with that {@code metadata.version} (KIP-1066).
- * What is on them already stays and is served.
+ * Keeps new partitions off brokers that are about to be retired. Existing replicas stay and are still served. This
+ * needs Kafka 4.3 or later with a matching {@code metadata.version} (KIP-1066).
  */
 public final class Cordon {
 
@@ -32,7 +32,7 @@ public final class Cordon {
         this.answers = answers;
     }
 
-    /** Which of these brokers, all of them alive, get no new partition from now on. */
+    /** Cordons the given brokers, which must be alive, and returns those that are now cordoned. */
     public List<BrokerId> put(Collection<BrokerId> brokers) {
         List<BrokerId> cordoned = new ArrayList<>();
         known(brokers).forEach((broker, entry) -> {
@@ -44,7 +44,7 @@ public final class Cordon {
         return cordoned.stream().sorted().toList();
     }
 
-    /** They get new partitions again; what their own files say stays. */
+    /** Removes the dynamic cordon from the brokers. A cordon in a broker's own configuration file stays. */
     public void lift(Collection<BrokerId> brokers) {
         known(brokers).forEach((broker, entry) -> {
             if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) {
@@ -53,7 +53,10 @@ public final class Cordon {
         });
     }
 
-    /** Without those whose version has no such setting: they would keep it, and heed it one day after an upgrade. */
+    /**
+     * Reads the cordon setting of each broker whose version supports it. Older brokers are omitted, because they would
+     * store the setting and apply it after a later upgrade.
+     */
     private Map<BrokerId, ConfigEntry> known(Collection<BrokerId> brokers) {
         List<ConfigResource> resources = brokers.stream().map(Cordon::resource).toList();
         return answers.of(admin.describeConfigs(resources).all(), "describing brokers").entrySet().stream()
@@ -67,7 +70,7 @@ public final class Cordon {
         return Optional.ofNullable(config.get(KEY));
     }
 
-    /** False where the cluster's {@code metadata.version} is older than its brokers. */
+    /** Changes a broker's cordon setting. Returns false if the cluster's {@code metadata.version} is too old for it. */
     private boolean change(BrokerId broker, AlterConfigOp operation) {
         try {
             answers.of(

@@ -3,8 +3,8 @@ package io.convoy.kafka.client;
 import io.convoy.execution.notes.RunNotes;
 
 /**
- * The run's note that a second cluster has worked and may hold data. Without it, a rollback may delete brokers that never formed a
- * cluster although they cannot be read.
+ * A run note which records that the target cluster has been operational and may hold data. If the note is absent, a
+ * rollback may delete target brokers that cannot be read, because they never formed a cluster.
  */
 public record DestinationInUse() {
 

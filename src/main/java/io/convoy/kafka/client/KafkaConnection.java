@@ -12,10 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How clients reach a Kafka cluster, by what the inventory says. Holds references to secrets only.
+ * The settings for connecting to a Kafka cluster, taken from the inventory. It holds references to secrets, never their
+ * values.
  *
- * @param place in the inventory, where its keys stand
- * @param bootstrap {@code host:port,…}
+ * @param place the inventory section that the settings come from: {@code access} or {@code target.access}
+ * @param bootstrap the bootstrap servers, as {@code host:port,…}
  */
 public record KafkaConnection(
         String place, String bootstrap, Optional<SecretReference> credentials, KafkaSecurity security) {
@@ -23,29 +24,38 @@ public record KafkaConnection(
     private static final String ACCESS = "access";
     private static final String TARGET_ACCESS = "target.access";
 
-    /** To the cluster by all of its addresses, the old ones and, behind them, the new: the last steps of a move find only those. */
+    /**
+     * Returns the settings with the cluster's old addresses followed by its new ones. Only the new ones respond during
+     * the last steps of a migration.
+     */
     public static KafkaConnection to(Cluster cluster) {
-        // A cluster that has moved has no target any more.
+        // A cluster that has been migrated no longer has a target.
         Stream<String> planned = cluster.target().isPresent() ? newNodes(MovingNodes.of(cluster)) : Stream.empty();
         Stream<String> all = Stream.concat(contactPoints(cluster.access()), planned);
         return of(ACCESS, all, cluster.access())
                 .known("cluster " + cluster.name() + ": name access.contactPoints in the inventory");
     }
 
-    /** To a cluster of which only the way in is known. */
+    /** Returns the settings for a cluster of which only the access section is known, as during discovery. */
     public static KafkaConnection to(Access access) {
         return of(ACCESS, contactPoints(Optional.of(access)), Optional.of(access))
                 .known("this cluster");
     }
 
-    /** To one of two clusters, by its own addresses only: whoever mixed them would never know which one answers. */
+    /**
+     * Returns the settings for one cluster of a two-cluster migration, with only that cluster's addresses. With mixed
+     * addresses, either cluster might respond.
+     */
     static KafkaConnection to(Cluster cluster, String datacenter) {
         return side(MovingNodes.of(cluster), datacenter)
                 .known("the cluster in " + datacenter
                         + ": name access.contactPoints, and the addresses of all target nodes, in the inventory");
     }
 
-    /** As clients of one of two clusters are configured; without an address where nobody has said. */
+    /**
+     * Returns the settings for one cluster of a two-cluster migration. The bootstrap list is empty if the inventory
+     * names no address.
+     */
     public static KafkaConnection side(MovingNodes nodes, String datacenter) {
         Optional<Access> source = nodes.cluster().access();
         if (!datacenter.equals(nodes.destination().name())) {
@@ -82,12 +92,12 @@ public record KafkaConnection(
         return this;
     }
 
-    /** What stands in the inventory under a key of its place, in the words of a message. */
+    /** Names a key of the inventory section and its secret reference, for use in a message. */
     String named(String key, Optional<SecretReference> reference) {
         return reference.map(given -> place + "." + key + " (" + given + ")").orElse("no " + place + "." + key);
     }
 
-    /** For messages. */
+    /** Describes the bootstrap servers and the security protocol, for use in a message. */
     String asked() {
         return bootstrap + " in " + security.protocol();
     }

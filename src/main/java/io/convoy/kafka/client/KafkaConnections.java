@@ -20,21 +20,25 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Convoy's connections to all Kafka clusters, one for each. */
+/** Caches one admin client for each Kafka cluster, and creates consumers and producers on demand. */
 @Singleton
 public final class KafkaConnections {
 
-    /** As which Convoy is known to brokers. */
+    /** The client id by which brokers identify Convoy. */
     public static final String CLIENT_ID = "convoy";
 
     private static final Duration ANSWER = Duration.ofSeconds(15);
 
     /**
-     * Then another broker is asked: one whose controller has just given up its vote may not know the new leader, and stays silent.
+     * The timeout for one request, after which another broker is tried. A broker whose controller has just left the
+     * quorum may not know the new leader and never replies.
      */
     private static final Duration ONE_BROKER = Duration.ofSeconds(4);
 
-    /** Of each broker; all answers under way together have a limit (decision 16). */
+    /**
+     * The fetch size per broker. It is small because all responses in flight share one memory limit (see {@code
+     * docs/decisions}, decision 16).
+     */
     private static final int FETCH_BYTES = 1 << 20;
 
     private static final Duration CLOSE = Duration.ofSeconds(2);
@@ -46,24 +50,33 @@ public final class KafkaConnections {
         this(System.getenv());
     }
 
-    /** @param environment where {@code env:} references to secrets are looked up */
+    /**
+     * Creates an empty cache of clients.
+     *
+     * @param environment the variables in which {@code env:} references to secrets are looked up
+     */
     KafkaConnections(Map<String, String> environment) {
         this.settings = new ClientSettings(environment);
     }
 
     private record Link(KafkaConnection way, LiveCluster cluster, Admin admin) {}
 
-    /** The live cluster that the inventory names, by whichever of its addresses, old and new, answers. */
+    /** Returns the client for an inventory cluster, connected through any of its old or new addresses. */
     public LiveCluster to(Cluster cluster) {
         return link(cluster.name().value(), KafkaConnection.to(cluster)).cluster();
     }
 
-    /** The same cluster, and what its clients do. */
+    /**
+     * Returns the topic and group operations for an inventory cluster, on the same connection as {@link #getCluster}.
+     */
     public ClusterEndpointAdmin whole(Cluster cluster) {
         return endpoint(link(cluster.name().value(), KafkaConnection.to(cluster)));
     }
 
-    /** One of two clusters: the one in this datacenter, by its own addresses only. */
+    /**
+     * Returns the topic and group operations for one side of a two-cluster migration, using only the addresses of that
+     * datacenter.
+     */
     public ClusterEndpointAdmin side(Cluster cluster, String datacenter) {
         return endpoint(link(cluster.name() + " " + datacenter, KafkaConnection.to(cluster, datacenter)));
     }
@@ -72,7 +85,7 @@ public final class KafkaConnections {
         return new ClusterEndpointAdmin(link.admin(), link.cluster()::answer, () -> reader(link.way()));
     }
 
-    /** Looks at a cluster that the inventory does not know, and lets go of it again. */
+    /** Connects to a cluster that is not in the inventory, runs the action, and closes the connection. */
     public <T> T once(KafkaConnection way, Function<LiveCluster, T> look) {
         Link link = open(way.place(), way);
         try {
@@ -104,7 +117,7 @@ public final class KafkaConnections {
         return made(way, () -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
-    /** One that waits for every replica in sync, as careful clients do, and gives a record up after half a minute. */
+    /** Creates a producer that uses {@code acks=all} and gives up on a record after 30 seconds. */
     public Producer<byte[], byte[]> producer(KafkaConnection way) {
         Map<String, Object> all = settings.of(way);
         all.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -128,13 +141,13 @@ public final class KafkaConnections {
         try {
             return client.get();
         } catch (KafkaException e) {
-            // Without its cause, which might repeat what the client was given.
+            // The cause is dropped, because its message might quote a secret from the client's configuration.
             throw new NotLetInException("Convoy cannot create a Kafka client from the inventory's '" + way.place()
                     + "' for " + way.asked());
         }
     }
 
-    /** The next one to ask gets a new connection. */
+    /** Closes the admin client and removes it from the cache, so that the next caller gets a new connection. */
     private void letGo(String of, Admin admin) {
         links.computeIfPresent(of, (name, known) -> known.admin() == admin ? null : known);
         admin.close(Duration.ZERO);

@@ -43,18 +43,24 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Takes one look at a cluster through the admin API. */
+/** Reads a snapshot of a cluster's brokers, partitions and quorum through the admin API. */
 public final class KafkaLook {
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
-    /** A controller that is well fetches at least twice a second, for the active one writes that often. */
+    /**
+     * The time after which a voter counts as lagging. A healthy controller fetches at least twice a second, because the
+     * active controller writes that often.
+     */
     private static final long CAUGHT_UP_MILLIS = 10_000;
 
     private final Admin admin;
     private final Answers answers;
 
-    /** Waits for an answer, for a while. */
+    /**
+     * Waits for an admin request with a timeout, and turns a failure into an {@link UnreachableKafkaException} that
+     * names the action.
+     */
     public interface Answers {
         <T> T of(KafkaFuture<T> future, String doing);
     }
@@ -108,7 +114,7 @@ public final class KafkaLook {
         }
     }
 
-    /** How many replicas each broker has or is to get, dead ones too. */
+    /** Counts the current and pending replicas of each broker, including brokers that are down. */
     Map<BrokerId, Long> replicas() {
         return topics(names()).stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -124,7 +130,10 @@ public final class KafkaLook {
                 Optional.ofNullable(node.rack()).filter(rack -> !rack.isBlank()));
     }
 
-    /** Asks only for what may have changed; sizes and settings are those of the look before. */
+    /**
+     * Reads again only the brokers, the given topics and the topics with a running reassignment. Sizes and settings are
+     * taken from the previous snapshot.
+     */
     KafkaView again(KafkaView before, Set<String> topics) {
         LiveBrokers alive = brokers();
         Map<TopicPartition, PartitionReassignment> running = running();
@@ -235,7 +244,9 @@ public final class KafkaLook {
         return bytes.isPresent() ? Optional.of(bytes.getAsLong()) : Optional.empty();
     }
 
-    /** Of the largest replica: one that is being copied is still small. */
+    /**
+     * Returns the size of each partition's largest replica, because a replica that is still being copied is smaller.
+     */
     private static Map<TopicPartition, Long> sizes(Map<Integer, Map<String, LogDirDescription>> directories) {
         Map<TopicPartition, Long> sizes = new HashMap<>();
         directories.values().stream()
@@ -258,7 +269,7 @@ public final class KafkaLook {
         return minInSync;
     }
 
-    /** Empty for a cluster whose metadata is in ZooKeeper. */
+    /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */
     Optional<Quorum> quorum() {
         try {
             QuorumInfo info = answers.of(admin.describeMetadataQuorum().quorumInfo(), "describing the quorum");
@@ -291,7 +302,10 @@ public final class KafkaLook {
         return hosts;
     }
 
-    /** By the active controller's own clock, for which it counts as caught up all the time. */
+    /**
+     * Returns the voters that have not caught up recently. The latest caught-up timestamp serves as the current time,
+     * because the active controller always counts as caught up by its own clock.
+     */
     private static Set<Integer> lagging(QuorumInfo info) {
         long now = info.voters().stream()
                 .mapToLong(voter -> voter.lastCaughtUpTimestamp().orElse(0))

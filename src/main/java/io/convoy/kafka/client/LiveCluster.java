@@ -33,7 +33,10 @@ import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** What Convoy does to a running Kafka cluster; what it sees of it is {@link KafkaView}'s. */
+/**
+ * The admin operations that Convoy performs on a running Kafka cluster. The cluster's state is returned as a {@link
+ * KafkaView}.
+ */
 public final class LiveCluster {
 
     private final Admin admin;
@@ -50,42 +53,48 @@ public final class LiveCluster {
         return new KafkaLook(admin, this::answer).view();
     }
 
-    /** What moves, and these topics, as they are now; the rest as it was seen before. */
+    /**
+     * Refreshes the given topics and all running reassignments in a previous snapshot. The other partitions are left as
+     * they were.
+     */
     public KafkaView lookAgain(KafkaView before, Set<String> topics) {
         return new KafkaLook(admin, this::answer).again(before, topics);
     }
 
-    /** Asks no broker about itself, as {@link #look()} does, and so does not wait for one that has just died. */
+    /**
+     * Lists the live brokers. Unlike {@link #readState()}, it sends no request to each broker, so it does not wait for
+     * one that has just died.
+     */
     public LiveBrokers brokers() {
         return new KafkaLook(admin, this::answer).brokers();
     }
 
-    /** Every broker that is registered, alive or not; only those alive before 4.0, which does not tell more. */
+    /** Returns the ids of all registered brokers, alive or not. Before Kafka 4.0, only the live ones can be listed. */
     public Set<Integer> registered() {
         return new KafkaLook(admin, this::answer).registered();
     }
 
-    /** How many replicas each broker has or is to get, dead ones too. */
+    /** Counts the current and pending replicas of each broker, including brokers that are down. */
     public Map<BrokerId, Long> replicas() {
         return new KafkaLook(admin, this::answer).replicas();
     }
 
-    /** Its controllers; empty where ZooKeeper keeps the metadata. */
+    /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */
     public Optional<Quorum> quorum() {
         return new KafkaLook(admin, this::answer).quorum();
     }
 
-    /** Whatever else asks it something over the same connection, for example {@code live.through(ThrottleConfigs::new)}. */
+    /** Applies a function to this cluster's admin client, for example {@code withAdmin(AclReader::new)}. */
     public <T> T through(BiFunction<Admin, KafkaLook.Answers, T> asker) {
         return asker.apply(admin, this::answer);
     }
 
-    /** How fast clients write to it. */
+    /** Estimates each partition's write rate and counts its consumers. */
     public Traffic traffic(KafkaView view, Instant now) {
         return new TrafficLook(admin, this::answer).traffic(view, now);
     }
 
-    /** Asks for these replicas; the controller goes on by itself. */
+    /** Starts a reassignment to the given replicas. The controller carries it out asynchronously. */
     public void reassign(Assignment assignment) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = assignment.replicas().entrySet().stream()
                 .collect(Collectors.toMap(
@@ -93,7 +102,10 @@ public final class LiveCluster {
         answer(admin.alterPartitionReassignments(wanted).all(), "reassigning " + wanted.keySet());
     }
 
-    /** Stops reassignments of these partitions: what they had before stays. One that has just ended needs nothing. */
+    /**
+     * Cancels the reassignments of these partitions, which keep their previous replicas. A reassignment that has just
+     * ended is ignored.
+     */
     public void cancel(Collection<PartitionId> partitions) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> none =
                 partitions.stream().collect(Collectors.toMap(LiveCluster::partition, partition -> Optional.empty()));
@@ -108,7 +120,7 @@ public final class LiveCluster {
         });
     }
 
-    /** Has the preferred replicas lead; those that lead already are content. */
+    /** Runs a preferred-leader election; partitions that need none are ignored. */
     public void electPreferred(Collection<PartitionId> partitions) {
         Set<TopicPartition> wanted =
                 partitions.stream().map(LiveCluster::partition).collect(Collectors.toSet());
@@ -122,7 +134,7 @@ public final class LiveCluster {
                         }));
     }
 
-    /** Asks for a quorum whose voters can be changed while it runs. */
+    /** Requests the upgrade to a dynamic quorum, whose voters can be changed at runtime. */
     public void upgradeQuorum() {
         answer(
                 admin.updateFeatures(
@@ -151,7 +163,7 @@ public final class LiveCluster {
         return BrokerFile.ofFirst(brokerFiles(List.of(broker)));
     }
 
-    /** Forgets a broker that has stopped for good; where ZooKeeper keeps the metadata, that has happened by itself. */
+    /** Unregisters a broker that has stopped permanently. With ZooKeeper this has already happened automatically. */
     public void unregister(BrokerId broker) {
         try {
             answer(admin.unregisterBroker(broker.value()).all(), "unregistering broker " + broker);

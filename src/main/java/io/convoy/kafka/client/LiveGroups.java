@@ -16,7 +16,10 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** The groups of a cluster: consumer groups, classic ones and those of the newer protocol, and others. */
+/**
+ * Reads a cluster's groups: consumer groups of both the classic and the newer protocol, share groups and streams
+ * groups.
+ */
 public final class LiveGroups {
 
     private static final Set<GroupState> EMPTY = Set.of(GroupState.EMPTY, GroupState.DEAD);
@@ -28,15 +31,15 @@ public final class LiveGroups {
         List<String> names = answers.of(listing, "listing groups").stream()
                 .map(GroupListing::groupId)
                 .toList();
-        // A login with Describe on the cluster gets all groups listed. Asking for each names the one that it may not
-        // describe.
+        // A login with Describe on the cluster can list all groups. Awaiting each group separately lets the error name
+        // the one that it may not describe.
         Map<String, ConsumerGroupDescription> described = new TreeMap<>();
         new TreeMap<>(admin.describeConsumerGroups(names).describedGroups())
                 .forEach((name, group) -> described.put(name, answers.of(group, "describing group " + name)));
         return described;
     }
 
-    /** All but consumer groups; none before Kafka 4, which does not know them. */
+    /** Lists the share and streams groups; empty before Kafka 4, which has none. */
     static List<OtherGroup> others(Admin admin, KafkaLook.Answers answers) {
         ListGroupsOptions others = new ListGroupsOptions().withTypes(Set.of(GroupType.SHARE, GroupType.STREAMS));
         try {

@@ -2,9 +2,9 @@ package io.convoy.kafka.client;
 
 import io.convoy.kafka.model.PartitionId;
 
-/** Tells offsets that hold records from those that hold only transaction markers and aborted records. */
+/** Distinguishes offsets that hold records from those that hold only transaction markers and aborted records. */
 public interface LogReader {
 
-    /** Tells whether a consumer would get no record between an offset and the end. */
+    /** Returns whether a consumer would receive no record between the two offsets. */
     boolean isReadTo(PartitionId partition, long from, long end);
 }

@@ -14,31 +14,34 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a MirrorMaker that has given up, while its process runs on.
+ * A MirrorMaker task or connector that has failed while its process keeps running.
  *
- * @param task for example {@code MirrorSourceConnector-0}
- * @param worker where it ran, for example {@code 10.0.0.1:8083/old->new}
- * @param reason the innermost cause, without the stack
- * @param since when it gave up
+ * @param task the name of the task or connector, for example {@code MirrorSourceConnector-0}
+ * @param worker the worker on which it ran, for example {@code 10.0.0.1:8083/old->new}
+ * @param reason the root cause, without the stack trace
+ * @param failedAt when it failed
  */
 public record MirrorFailure(String task, String worker, String reason, Instant since) {
 
     private static final String CAUSE = "Caused by: ";
     private static final int LONGEST = 300;
 
-    /** The topic in the destination in which Kafka Connect keeps the state of each part. */
+    /** Returns the topic in the target cluster in which Kafka Connect stores the status of each task and connector. */
     static String topic(String source) {
         return "mm2-status." + source + ".internal";
     }
 
-    /** The latest word of each part, of which only failures are kept. */
+    /** Replays the status topic and retains the tasks and connectors whose latest status is a failure. */
     static final class Reading {
 
         private static final ObjectMapper JSON = new ObjectMapper();
 
         private final Map<String, MirrorFailure> failed = new TreeMap<>();
 
-        /** {@code status-task-MirrorSourceConnector-0} to {@code {"state":"FAILED","trace":…}}. */
+        /**
+         * Applies one status record, with a key such as {@code status-task-MirrorSourceConnector-0} and a value such as
+         * {@code {"state":"FAILED","trace":…}}.
+         */
         void add(ConsumerRecord<byte[], byte @Nullable []> written) {
             String part =
                     new String(written.key(), StandardCharsets.UTF_8).replaceFirst("^status-(task|connector)-", "");
@@ -78,7 +81,7 @@ public record MirrorFailure(String task, String worker, String reason, Instant s
             return named.substring(0, Math.min(LONGEST, named.length()));
         }
 
-        /** The one that was last to fail. */
+        /** Returns the most recent failure, if there is one. */
         Optional<MirrorFailure> latest() {
             return failed.values().stream().max(Comparator.comparing(MirrorFailure::since));
         }

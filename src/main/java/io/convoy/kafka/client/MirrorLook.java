@@ -8,11 +8,11 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** What a MirrorMaker that copies a source to this cluster says of itself, in topics that it keeps here. */
+/** Reads the state of a MirrorMaker from the internal topics that it maintains in the target cluster. */
 public final class MirrorLook {
 
     private static final Duration POLL = Duration.ofMillis(500);
-    /** That bring nothing, one after the other: then nothing more comes. */
+    /** The number of consecutive polls without progress after which reading stops. */
     private static final int IDLE_POLLS = 20;
 
     private final ClusterEndpointAdmin.Opening readers;
@@ -23,21 +23,21 @@ public final class MirrorLook {
         this.source = source;
     }
 
-    /** How far it has copied. */
+    /** Reads how far MirrorMaker has copied each partition. */
     public MirrorOffsets offsets() {
         MirrorOffsets offsets = new MirrorOffsets();
         read(MirrorOffsets.topic(source), offsets::add);
         return offsets;
     }
 
-    /** Which part of it was the last to give up; empty while all are at work. */
+    /** Returns the task or connector that failed most recently; empty if none is in the failed state. */
     public Optional<MirrorFailure> failure() {
         MirrorFailure.Reading reading = new MirrorFailure.Reading();
         read(MirrorFailure.topic(source), reading::add);
         return reading.latest();
     }
 
-    /** All of a topic, however long it has become; nothing of one that is not there yet. */
+    /** Reads a topic from its beginning to its current end. A topic that does not exist yet yields no records. */
     private void read(String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> each) {
         try (Consumer<byte[], byte[]> reader = readers.open()) {
             List<TopicPartition> partitions = reader.partitionsFor(topic).stream()

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** How far a MirrorMaker has copied each partition, as it writes it down itself. */
+/** The source offsets up to which MirrorMaker has copied each partition, according to its own offsets topic. */
 public final class MirrorOffsets {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -19,12 +19,15 @@ public final class MirrorOffsets {
 
     private final Map<PartitionId, Long> copied = new TreeMap<>();
 
-    /** The topic in which it does so, in the destination. */
+    /** Returns the name of MirrorMaker's offsets topic in the target cluster. */
     static String topic(String source) {
         return "mm2-offsets." + source + ".internal";
     }
 
-    /** {@code ["MirrorSourceConnector",{"cluster":…,"partition":…,"topic":…}]} to {@code {"offset":…}}: the last one copied. */
+    /**
+     * Applies one record with the key {@code ["MirrorSourceConnector",{"cluster":…,"partition":…,"topic":…}]} and the
+     * value {@code {"offset":…}}, which is the last copied offset.
+     */
     void add(ConsumerRecord<byte[], byte @Nullable []> written) {
         try {
             JsonNode key = JSON.readTree(written.key());
@@ -47,7 +50,7 @@ public final class MirrorOffsets {
         }
     }
 
-    /** The offset up to which a partition was copied; empty where nothing was. */
+    /** Returns the offset after the last copied record of the partition; empty if nothing was copied. */
     public Optional<Long> of(PartitionId partition) {
         return Optional.ofNullable(copied.get(partition));
     }

@@ -4,8 +4,8 @@ import io.convoy.execution.run.UntilAPersonHelps;
 import java.util.Optional;
 
 /**
- * A cluster does not let Convoy in, and will not before a person has seen to it. The message names references to secrets and
- * never a secret; there is no cause, whose message might.
+ * Thrown when Convoy cannot authenticate to a cluster or is not authorized, which only an operator can fix. The message
+ * names secret references but never a secret. There is no cause, because its message might contain one.
  */
 public final class NotLetInException extends UnreachableKafkaException implements UntilAPersonHelps {
 

@@ -10,13 +10,13 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The KRaft controllers of a cluster. Looked at apart from the rest: whoever watches brokers and partitions shall not wait for
- * an election.
+ * The KRaft controller quorum of a cluster. It is read separately from the brokers and partitions, so that reading
+ * those never waits for an election.
  *
- * @param leader the active one's id
- * @param endpoints where it listens to the others
- * @param hosts of the voters, by their ids, as far as they are known
- * @param lagging voters that have not kept up with the active one lately, or are down
+ * @param leader the id of the active controller
+ * @param endpoints the active controller's listeners
+ * @param hosts the host of each voter by id, as far as it is known
+ * @param lagging the voters that are down or have recently fallen behind the active controller
  */
 public record Quorum(
         int leader,
@@ -34,12 +34,15 @@ public record Quorum(
         lagging = Set.copyOf(lagging);
     }
 
-    /** One whose voters are well, wherever they are. */
+    /** Creates a quorum with no lagging voters and unknown hosts. */
     public Quorum(int leader, List<Learner> voters, List<Learner> observers, Set<RaftVoterEndpoint> endpoints) {
         this(leader, voters, observers, endpoints, Map.of(), Set.of());
     }
 
-    /** A controller that follows the metadata, with a vote or without; its directory tells it from a namesake. */
+    /**
+     * A voter or observer that replicates the metadata log. Its directory id distinguishes it from another node with
+     * the same id.
+     */
     public record Learner(int id, Uuid directory) {}
 
     public Optional<Learner> observer(int id) {
@@ -51,8 +54,8 @@ public record Quorum(
     }
 
     /**
-     * Who loses the vote next, of those that shall: one that is down first, for it only counts against the others, and the active
-     * one last.
+     * Chooses the leaving voter to remove next. A lagging one comes first, because it only weakens the majority, and
+     * the active controller comes last.
      */
     public Optional<Learner> nextToGo(Predicate<Integer> leaving) {
         return voters.stream()
@@ -61,7 +64,7 @@ public record Quorum(
                         .thenComparing(voter -> !lagging.contains(voter.id())));
     }
 
-    /** Whether so many voters, without this one, could still decide among that many. */
+    /** Returns whether the healthy voters other than the given one are a majority of a quorum of the given size. */
     private boolean decidesWithout(int id, int among) {
         long well = voterIds().stream()
                 .filter(voter -> voter != id && !lagging.contains(voter))
@@ -69,17 +72,17 @@ public record Quorum(
         return 2 * well > among;
     }
 
-    /** Whether it goes on when this voter stops. */
+    /** Returns whether the quorum keeps its majority if this voter stops. */
     public boolean canMiss(int id) {
         return decidesWithout(id, voters.size());
     }
 
-    /** Whether it goes on when this one has no vote any more. */
+    /** Returns whether the quorum keeps its majority if this voter is removed. */
     public boolean canDismiss(int id) {
         return decidesWithout(id, voters.size() - 1);
     }
 
-    /** Whether its voters stand in the configuration of each and cannot be changed while it runs. */
+    /** Returns whether the voters are fixed in each controller's configuration and cannot be changed at runtime. */
     public boolean isStatic() {
         return voters.stream().anyMatch(voter -> voter.directory().equals(Uuid.ZERO_UUID));
     }

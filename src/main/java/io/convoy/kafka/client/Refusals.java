@@ -5,13 +5,21 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 
-/** Says in the inventory's words why a cluster did not do what it was asked. Never repeats a secret. */
+/**
+ * Translates Kafka client errors into exceptions that name the inventory settings involved. The messages never contain
+ * a secret.
+ */
 final class Refusals {
 
     private final KafkaConnection way;
     private final Runnable letGo;
 
-    /** @param letGo is run when the connection will not be let in any more, so that the next one reads its secrets anew */
+    /**
+     * Creates a translator for one connection.
+     *
+     * @param evictConnection is run after an authentication failure, so that the next connection reads its secrets
+     *     again
+     */
     Refusals(KafkaConnection way, Runnable letGo) {
         this.way = way;
         this.letGo = letGo;
@@ -27,7 +35,7 @@ final class Refusals {
                 : new UnreachableKafkaException("Kafka reported an error while " + doing, cause);
     }
 
-    /** What is added to the news that nobody answers. */
+    /** Returns the phrase that a timeout message appends to name the bootstrap servers. */
     String asked() {
         return "asked at " + way.asked();
     }

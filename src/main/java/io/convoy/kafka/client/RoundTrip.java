@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How long a word takes to another machine and back, by how soon it takes a connection or refuses it. */
+/** Measures the network round-trip time to a machine by how quickly it accepts or refuses a TCP connection. */
 public final class RoundTrip {
 
     private static final int PATIENCE_MILLIS = 1000;
@@ -21,8 +21,8 @@ public final class RoundTrip {
     private RoundTrip() {}
 
     /**
-     * Between old and new brokers: no longer than from here to both, and as long if one of them is near. Empty where no machine of a
-     * side answers.
+     * Estimates the round-trip time between the old and new brokers as the sum of Convoy's times to both. That is an
+     * upper bound, and accurate if Convoy is close to one side. Returns empty if a side does not respond.
      */
     public static Optional<Duration> between(MovingNodes nodes) {
         return to(nodes.sources(), nodes.port())

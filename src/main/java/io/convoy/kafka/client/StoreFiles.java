@@ -11,7 +11,10 @@ import java.security.KeyStore;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Opens stores before a Kafka client does, which would only say that it could not be made. */
+/**
+ * Opens key and trust stores before a Kafka client does, because the client would only report that it could not be
+ * constructed.
+ */
 public final class StoreFiles {
 
     public static final String PEM = "PEM";
@@ -19,13 +22,21 @@ public final class StoreFiles {
     private final KafkaConnection way;
     private final BiFunction<String, SecretReference, String> secrets;
 
-    /** @param secrets by the key under which the inventory names them */
+    /**
+     * Creates a checker for one connection.
+     *
+     * @param secrets resolves a secret reference, given the name of the inventory setting that holds it
+     */
     StoreFiles(KafkaConnection way, BiFunction<String, SecretReference, String> secrets) {
         this.way = way;
         this.secrets = secrets;
     }
 
-    /** A store that can be used; {@code type} as Kafka names it. */
+    /**
+     * A store that passed the check.
+     *
+     * @param type the store's type as Kafka's configuration names it
+     */
     record Opened(String type, Optional<String> password) {
 
         boolean isPem() {

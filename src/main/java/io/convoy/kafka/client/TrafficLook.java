@@ -18,8 +18,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Sees who reads, and how fast clients write: as many records as have come within the last minutes, at the size that the partition's records
- * have on average. Where records carry timestamps of their own that lie in the past, it sees less than there is.
+ * Counts each partition's consumers and estimates its write rate. The rate is the number of records from the last ten
+ * minutes times the partition's average record size. It is too low if producers set timestamps in the past.
  */
 final class TrafficLook {
 
@@ -55,7 +55,10 @@ final class TrafficLook {
         return new Traffic(rates, readers());
     }
 
-    /** None where groups cannot be described, as while a coordinator is down: that is no reason not to move. */
+    /**
+     * Counts the group members assigned to each partition. Returns an empty map if the groups cannot be described, for
+     * example while a coordinator is down, because that must not block a migration.
+     */
     private Map<PartitionId, Integer> readers() {
         try {
             return LiveGroups.described(admin, answers).values().stream()
@@ -68,7 +71,10 @@ final class TrafficLook {
         }
     }
 
-    /** Without those that have no such offset: no record is as young as that, or the topic is gone meanwhile. */
+    /**
+     * Lists an offset for each partition. A partition is omitted if it has no such offset, because no record is recent
+     * enough or the topic has been deleted.
+     */
     private Map<TopicPartition, Long> offsets(List<PartitionState> partitions, OffsetSpec spec) {
         ListOffsetsResult asked = admin.listOffsets(
                 partitions.stream().map(TrafficLook::key).collect(Collectors.toMap(key -> key, ignored -> spec)));
@@ -81,7 +87,7 @@ final class TrafficLook {
 
     private Optional<Long> offset(ListOffsetsResult asked, TopicPartition key) {
         try {
-            return Optional.of(answers.of(asked.partitionResult(key), "telling offsets of " + key)
+            return Optional.of(answers.of(asked.partitionResult(key), "listing offsets of " + key)
                             .offset())
                     .filter(offset -> offset >= 0);
         } catch (UnreachableKafkaException e) {

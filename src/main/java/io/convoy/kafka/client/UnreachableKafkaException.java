@@ -2,7 +2,7 @@ package io.convoy.kafka.client;
 
 import java.util.Optional;
 
-/** A cluster gave no answer, or one that says that it cannot do now what it was asked. */
+/** Thrown when a Kafka cluster does not respond, or responds that it cannot perform a request now. */
 public class UnreachableKafkaException extends RuntimeException {
 
     public UnreachableKafkaException(String message) {
@@ -13,12 +13,18 @@ public class UnreachableKafkaException extends RuntimeException {
         super(message + ": " + cause.getMessage(), cause);
     }
 
-    /** For a plan that has to do without a look: what a person has to know, or else what came of asking. */
+    /**
+     * Describes the failure for a plan that is made without reading the cluster: the message for the operator if there
+     * is one, or else the exception's message.
+     */
     public Optional<String> why() {
         return forAPerson().or(() -> Optional.ofNullable(getMessage()));
     }
 
-    /** What a person has to know before it gets better; empty where it may do so by itself. The same at each time. */
+    /**
+     * Returns what an operator must fix before a retry can succeed; empty if the failure may be transient. The text is
+     * the same for each occurrence.
+     */
     public Optional<String> forAPerson() {
         return Optional.empty();
     }

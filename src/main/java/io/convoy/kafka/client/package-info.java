@@ -1,6 +1,6 @@
 /**
- * Reaches running Kafka clusters: connections, logins, and what an admin client sees and does. Its doors are {@link KafkaConnections}
- * and {@link LiveCluster}.
+ * Connects to running Kafka clusters and wraps the admin client's reads and changes. The entry points are {@link
+ * KafkaConnections} and {@link LiveCluster}.
  */
 @NullMarked
 package io.convoy.kafka.client;

@@ -34,22 +34,22 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 
-/** What brokers' JMX says of those who use them, which no request of Kafka's protocol does. */
+/** Reads metrics about clients from the brokers' JMX, because Kafka's protocol does not expose them. */
 @Singleton
 public final class BrokerBeans {
 
     private static final long PATIENCE_SECONDS = 5;
 
     /**
-     * One for each client that has sent a request within the last hour, while any client id has a quota. The bean has no client id
-     * if the client sets none, or if its user has a request quota.
+     * Matches one MBean for each client that has sent a request within the last hour, provided that any client id has a
+     * quota. The MBean has no client id if the client sets none, or if its user has a request quota.
      */
     private static final String REQUESTS = "kafka.server:type=Request,*";
 
-    /** One for each client library, version, listener and network thread, from Kafka 2.4 on. */
+    /** Matches one MBean for each client library, version, listener and network thread, from Kafka 2.4 on. */
     private static final String CONNECTIONS = "kafka.server:type=socket-server-metrics,clientSoftwareName=*,*";
 
-    /** Share of a thread's time over the last ten seconds. */
+    /** The attribute with the client's share of a thread's time over the last ten seconds. */
     private static final String RECENT = "request-time";
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -58,7 +58,7 @@ public final class BrokerBeans {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Future<?>> unanswered = new ConcurrentHashMap<>();
 
-    /** What is read of a broker's beans. */
+    /** A read of a broker's MBeans. */
     private interface Question<T> {
         T ask(MBeanServerConnection beans) throws IOException, JMException;
     }
@@ -73,12 +73,16 @@ public final class BrokerBeans {
         return ask("software", address, jmx, BrokerBeans::readSoftware);
     }
 
-    /** How long this broker lets those wait who write to it. */
+    /** Reads the broker's produce latency and its rates of total and failed produce requests. */
     ClientLatency latency(String address, Jmx jmx) {
         return ask("latencies", address, jmx, BrokerBeans::latency);
     }
 
-    /** @param about of which one question at a time is asked */
+    /**
+     * Runs a query on a separate thread with a timeout.
+     *
+     * @param queryKind the kind of the query; only one of each kind runs per broker at a time
+     */
     private <T> T ask(String about, String address, Jmx jmx, Question<T> question) {
         String place = address + ":" + jmx.port();
         Future<?> earlier = unanswered.get(about + " " + place);
@@ -122,7 +126,10 @@ public final class BrokerBeans {
         return ForeignJmx.connect(address, port -> registry(port, encrypted, plain), encrypted, jmx.port(), login);
     }
 
-    /** The JDK encrypts its registry only with {@code com.sun.management.jmxremote.registry.ssl=true}. */
+    /**
+     * Connects to the RMI registry with TLS, or else without. The JDK encrypts its registry only with {@code
+     * com.sun.management.jmxremote.registry.ssl=true}.
+     */
     private static Socket registry(int port, ForeignSockets encrypted, ForeignSockets plain) throws IOException {
         try {
             return encrypted.open(port);

@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a plan says of a cluster's clients. It leaves out hosts and counts, which change with every deployment. Pure.
+ * Builds a plan's findings about a cluster's clients. It omits hosts and counts, which change with every deployment,
+ * and performs no I/O.
  *
- * @param movesLeaders true for a shared cluster; false where clients move to a second cluster
+ * @param movesLeaders true for a shared cluster; false if clients move to a second cluster
  */
 record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
 

@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The clients that a cluster shows without any change to it.
+ * The clients that can be identified without changing anything in the cluster.
  *
- * @param topicsByGroup what the members of each group are assigned
- * @param failures what could not be read
+ * @param topicsByGroup the topics assigned to the members of each group
+ * @param failures descriptions of what could not be read
  */
 record ClientInventory(
         List<GroupMember> members,

@@ -21,7 +21,10 @@ public final class ClientNames {
         return clientId.isEmpty() ? NONE : clientId;
     }
 
-    /** Brokers count all clients of a user with a request quota together, without their client ids. */
+    /**
+     * Returns the name for all clients of a user with a request quota. Brokers count them together, without their
+     * client ids.
+     */
     static String ofUser(String user) {
         return USER + user;
     }
@@ -34,7 +37,9 @@ public final class ClientNames {
         return "transactional-id=" + transactionalId;
     }
 
-    /** Producers without idempotence are known only by the topic that they write to. */
+    /**
+     * Returns the name for producers without idempotence, which can be identified only by the topic that they write to.
+     */
     public static String ofTopic(String topic) {
         return "topic=" + topic;
     }

@@ -13,14 +13,17 @@ import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether brokers count requests by client id. They do so for all clients as soon as a single client id has a quota of any
- * size, so the one whose quota it is may be Convoy itself: nobody else is bound by anything.
+ * Turns the brokers' per-client request metrics on and off. Brokers keep them for all clients as soon as any client id
+ * has a quota of any size. Convoy therefore sets a quota on its own client id, which limits no other client.
  */
 public final class ClientNaming {
 
     private static final String KEY = "request_percentage";
 
-    /** A broker with a thousand threads could not spend so much on one client; also how Convoy knows its own quota again. */
+    /**
+     * A quota that even a broker with a thousand threads cannot reach. Convoy also recognises its own quota by this
+     * value.
+     */
     private static final double NEVER_REACHED = 1_000_000;
 
     private static final ClientQuotaEntity CONVOY =
@@ -34,7 +37,10 @@ public final class ClientNaming {
         this.answers = answers;
     }
 
-    /** A quota that somebody else gave Convoy does as well, and stays. */
+    /**
+     * Sets or removes Convoy's quota. A quota that an administrator has set for Convoy's client id serves the same
+     * purpose and is left unchanged.
+     */
     void set(boolean named) {
         Optional<Double> standing = standing();
         if (named && standing.isEmpty()) {

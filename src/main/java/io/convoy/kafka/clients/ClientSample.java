@@ -6,6 +6,6 @@ import java.util.Optional;
 /**
  * The clients of a cluster at one poll.
  *
- * @param producers empty if this poll did not ask for them, because that reads every partition
+ * @param producers the producers; empty if this poll skipped them, because finding them reads every partition
  */
 public record ClientSample(List<GroupMember> members, Optional<ProducerSample> producers, RequestSample requests) {}

@@ -2,15 +2,15 @@ package io.convoy.kafka.clients;
 
 import java.util.regex.Pattern;
 
-/** A client library, as it names itself to a broker. Brokers do not tell which client id uses it. */
+/** A client library, as it identifies itself to a broker. Brokers do not report which client id uses it. */
 record ClientSoftware(String name, String version) {
 
-    /** Brokers report this for a connection that has not named its library. */
+    /** The name that brokers report for a connection that has not identified its library. */
     static final String UNKNOWN = "unknown";
 
     private static final Pattern BEFORE_3 = Pattern.compile("[012]\\..*");
 
-    /** Tells whether a producer of this library waits only for the leader unless it is configured otherwise. */
+    /** Returns whether this library's producers default to {@code acks=1}. */
     boolean hasLeaderAcksByDefault() {
         return name.equalsIgnoreCase("sarama")
                 || (name.equals("apache-kafka-java")

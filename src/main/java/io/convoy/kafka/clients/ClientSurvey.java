@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads the clients of a cluster before its move, for its plan and for the console. It changes nothing. */
+/** Reads the clients of a cluster before its migration, for its plan and for the console. It changes nothing. */
 @Singleton
 public final class ClientSurvey {
 
@@ -82,7 +82,10 @@ public final class ClientSurvey {
                 .collect(Collectors.toSet());
     }
 
-    /** Stops at the first broker that does not answer: where a firewall blocks JMX, each broker would cost a timeout. */
+    /**
+     * Reads the connected client libraries from the brokers' JMX. It stops at the first broker that does not respond,
+     * because each broker would cost a timeout if a firewall blocks JMX.
+     */
     private Set<ClientSoftware> readSoftware(Cluster cluster, ClusterEndpointAdmin source, List<String> failures) {
         Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::jmx);
         Set<ClientSoftware> software = new HashSet<>();

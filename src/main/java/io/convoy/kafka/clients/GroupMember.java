@@ -3,7 +3,7 @@ package io.convoy.kafka.clients;
 /**
  * A member of a consumer group.
  *
- * @param id changes when the consumer restarts, but also when it rejoins its group after a timeout
+ * @param id the member id, which changes when the consumer restarts, but also when it rejoins its group after a timeout
  */
 public record GroupMember(String id, String group, String clientId, String host) {
 
@@ -11,7 +11,7 @@ public record GroupMember(String id, String group, String clientId, String host)
         return ClientNames.ofClientId(clientId);
     }
 
-    /** What stays the same when the consumer rejoins its group without a restart. */
+    /** Returns a key that stays the same when the consumer rejoins its group without a restart. */
     public String origin() {
         return String.join("\n", group, clientId, host);
     }

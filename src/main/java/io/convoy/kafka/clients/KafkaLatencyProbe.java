@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Asks the brokers by JMX how long producers wait, where the inventory says how; a broker that is silent does not count. */
+/**
+ * Reads the produce latency from the brokers' JMX, if the inventory has JMX settings. Brokers that do not respond are
+ * ignored.
+ */
 @Singleton
 final class KafkaLatencyProbe implements LatencyProbe {
 
@@ -48,7 +51,7 @@ final class KafkaLatencyProbe implements LatencyProbe {
         try {
             return Stream.of(beans.latency(address, jmx));
         } catch (UnreachableKafkaException e) {
-            LOG.debugf(e, "The broker at %s does not tell how long producers wait", address);
+            LOG.debugf(e, "The produce latency of the broker at %s cannot be read", address);
             return Stream.empty();
         }
     }

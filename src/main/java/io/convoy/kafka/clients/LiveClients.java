@@ -22,13 +22,15 @@ final class LiveClients {
         this.answers = answers;
     }
 
-    /** Hosts of the brokers that are alive, by their numbers. */
+    /** Returns the host of each live broker, by broker id. */
     Map<Integer, String> brokers() {
         return answers.of(admin.describeCluster().nodes(), "describing the cluster").stream()
                 .collect(Collectors.toMap(Node::id, Node::host));
     }
 
-    /** Asks one broker for something that no other is asked for. */
+    /**
+     * Sends a request that only this broker can answer, so that Convoy itself appears in the broker's request metrics.
+     */
     void ask(int broker) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
         answers.of(admin.describeConfigs(List.of(resource)).all(), "asking broker " + broker);

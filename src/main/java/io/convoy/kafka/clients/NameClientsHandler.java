@@ -9,7 +9,7 @@ import io.convoy.plan.model.KafkaStep.NameClients;
 import jakarta.inject.Singleton;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Has brokers count requests by client id, which they do while any client id has a quota. */
+/** Turns the brokers' per-client request metrics on or off. Brokers keep them while any client id has a quota. */
 @Singleton
 public class NameClientsHandler implements StatelessHandler<NameClients> {
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The topics that producers without idempotence write to. Only such producers can use {@code acks=1} or {@code acks=0}.
  *
- * @param topics ordered by name
+ * @param topics the topic names, sorted
  * @param failure why some or all topics were not examined
  */
 public record NonIdempotentWrites(List<String> topics, Optional<String> failure) {
@@ -16,7 +16,10 @@ public record NonIdempotentWrites(List<String> topics, Optional<String> failure)
         topics = List.copyOf(topics);
     }
 
-    /** Leaves out Convoy's canary, which writes with {@code acks=all} and without idempotence. */
+    /**
+     * Returns a copy without Convoy's canary topic, to which Convoy writes with {@code acks=all} but without
+     * idempotence.
+     */
     public NonIdempotentWrites withoutCanaryOf(Cluster cluster) {
         Optional<String> canary = cluster.target().flatMap(target -> target.canaryTopic());
         return new NonIdempotentWrites(

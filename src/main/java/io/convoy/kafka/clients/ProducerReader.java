@@ -22,10 +22,13 @@ import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Reads what partitions remember of their producers. Brokers tell it from 2.8 on, to a user who may read the topic. */
+/**
+ * Reads the producer state that brokers keep for each partition. This needs Kafka 2.8 or later and permission to read
+ * the topic.
+ */
 public final class ProducerReader {
 
-    /** Begins the description of a producer of which Kafka knows only the producer id. */
+    /** The start of the description of a producer for which Kafka knows only the producer id. */
     public static final String UNNAMED = "producer id ";
 
     private static final int PARTITIONS_PER_REQUEST = 5_000;
@@ -102,7 +105,7 @@ public final class ProducerReader {
                 .toList();
     }
 
-    /** Returns the transactional ids by producer id; none where brokers are older than 3.0. */
+    /** Returns the transactional ids by producer id. The map is empty if the brokers are older than 3.0. */
     Map<Long, String> listTransactionalIds() {
         try {
             return answers.of(admin.listTransactions().all(), "listing transactions").stream()
@@ -141,8 +144,9 @@ public final class ProducerReader {
     }
 
     /**
-     * A transactional producer keeps its id and gets a new epoch when it restarts. An idempotent one gets a new id, and raises its
-     * epoch after some errors without restarting.
+     * Combines a producer's states on all partitions into one trace. A transactional producer keeps its id and gets a
+     * new epoch when it restarts. An idempotent producer gets a new id, and raises its epoch after some errors without
+     * restarting.
      */
     static ProducerTrace toTrace(long id, Map<TopicPartition, ProducerState> states, Optional<String> transactionalId) {
         boolean isTransactional = transactionalId.isPresent()

@@ -6,6 +6,6 @@ import java.util.Optional;
 /**
  * The producers of a cluster at one moment.
  *
- * @param failure why the brokers do not list them
+ * @param failure the reason why the brokers did not list their producers; empty on success
  */
 public record ProducerSample(List<ProducerTrace> traces, Optional<String> failure) {}

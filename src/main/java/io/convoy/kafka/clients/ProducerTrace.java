@@ -1,9 +1,9 @@
 package io.convoy.kafka.clients;
 
 /**
- * What the partitions remember of an idempotent or transactional producer.
+ * The state that partitions keep for one idempotent or transactional producer.
  *
- * @param identity changes when the producer restarts
- * @param position changes whenever the producer writes
+ * @param identity a key that changes when the producer restarts
+ * @param position a number that changes whenever the producer writes
  */
 public record ProducerTrace(String identity, long position, String name, String description) {}

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads from the JMX of the old brokers which clients send them requests. */
+/** Reads the JMX metrics of the old brokers to find the clients that still send them requests. */
 final class RetiringBrokerUsage {
 
     /** The client ids that brokers and controllers use for requests to each other, besides their bare node ids. */
@@ -67,7 +67,7 @@ final class RetiringBrokerUsage {
         return new RequestSample(counters, failures);
     }
 
-    /** With the stores of the brokers' listeners where it has none of its own. */
+    /** Returns the JMX settings. If they name no key store or trust store, those of the brokers' listeners are used. */
     static Optional<Jmx> jmx(Access access) {
         Optional<Tls> listeners =
                 access.security().map(security -> new Tls(security.trustStore(), security.keyStore(), true));

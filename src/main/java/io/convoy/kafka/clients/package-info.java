@@ -1,4 +1,7 @@
-/** Reads the clients of a cluster from groups, partitions and JMX. Begin with {@link ClientSampler} or {@link ClientSurvey}. */
+/**
+ * Discovers the clients of a Kafka cluster from consumer groups, producer state and JMX. The entry points are {@link
+ * ClientSampler} and {@link ClientSurvey}.
+ */
 @NullMarked
 package io.convoy.kafka.clients;
 

@@ -11,10 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Compares the effective settings of new brokers with those of an old one, overlaid with the differences that the plan has ordered.
+ * Compares the effective settings of new brokers with those of an old broker, after applying the differences that the
+ * plan specifies.
  *
- * <p>Of a key whose value Kafka hides, it can tell only whether it is set. A key that only one of two Kafka versions defines is
- * compared only where it was set explicitly.
+ * <p>If Kafka hides a key's value, the comparison checks only whether the key is set. A key that only one of the two
+ * Kafka versions defines is compared only if it was set explicitly.
  */
 public final class BrokerComparison {
 
@@ -26,7 +27,7 @@ public final class BrokerComparison {
     private final EffectiveSettings expected;
     private final SettingsComparison result = new SettingsComparison();
 
-    /** Expects the source's settings, except for the planned ones. */
+    /** Creates a comparison that expects the source broker's settings, overridden by the planned settings. */
     public BrokerComparison(BrokerFile source, Map<String, String> planned) {
         Map<String, String> all = EffectiveSettings.overlay(source.running().effective(), planned);
         this.source = source;
@@ -39,14 +40,15 @@ public final class BrokerComparison {
         return result;
     }
 
-    /** Adds one broker to the result. */
+    /** Compares one new broker with the expected settings and adds the differences to the result. */
     public void compare(PlannedBroker broker, BrokerFile actual) {
         String node = broker.node();
         if (actual.running().effective().isEmpty()) {
             result.compare(node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
             return;
         }
-        // Kafka takes an empty text for a rack, and then refuses to create topics while other brokers have none.
+        // Kafka treats an empty string as a rack name, and then refuses to create topics while other brokers have no
+        // rack.
         result.compare(
                 node,
                 "broker.rack",
@@ -117,7 +119,7 @@ public final class BrokerComparison {
             boolean isCritical = SettingKeys.AUTHORIZER_KEYS.contains(key)
                     ? expectedFile.find(SettingKeys.AUTHORIZER).isPresent()
                     : SettingKeys.isCritical(key);
-            // The suffix tells that no value is compared, so that the keys of secrets can be reported too.
+            // The suffix shows that no value is compared, which allows the keys of secrets to be reported too.
             result.compare(node, key + " (value hidden)", presence(isWanted), presence(isSet), isCritical);
         }
     }
@@ -126,7 +128,10 @@ public final class BrokerComparison {
         return isSet ? Optional.of("set") : Optional.empty();
     }
 
-    /** Clients of a missing listener lose the broker's partitions, and an additional listener is another way in. */
+    /**
+     * Compares the listeners. A missing listener cuts its clients off from the broker's partitions, and an additional
+     * listener opens unplanned access.
+     */
     private void compareListeners(String node, BrokerFile actual) {
         Map<String, String> wanted = expectedFile.listeners();
         Map<String, String> offered = actual.listeners();
@@ -154,7 +159,7 @@ public final class BrokerComparison {
                 .findFirst();
     }
 
-    /** Many systems empty Kafka's default directory at every boot. */
+    /** Reports a broker that uses Kafka's default log directory, which many systems empty at every boot. */
     private void compareLogDirectory(String node, BrokerFile actual) {
         Optional<String> directory = actual.find("log.dirs").or(() -> actual.find("log.dir"));
         if (directory.orElse(DEFAULT_LOG_DIRECTORY).equals(DEFAULT_LOG_DIRECTORY)

@@ -18,13 +18,14 @@ import java.util.stream.Collectors;
 /**
  * The complete configuration of a cluster's new brokers and controllers.
  *
- * <p>It has three layers: what Convoy derives from the source, then {@code target.settings}, then what belongs to one node or role.
- * Listeners keep the source's names and ports and move to each node's own address; a wildcard bind address stays.
+ * <p>It has three layers: the settings that Convoy derives from the source, then {@code target.settings}, then the
+ * settings of one node or role. Listeners keep the source's names and ports and use each node's own address; a wildcard
+ * bind address is kept.
  *
- * @param source the old broker that is the model
- * @param derived the settings that are inherited from it, and those that the strategy adds
- * @param chosen {@code target.settings}
- * @param quorumListeners the controllers' listeners; empty where the metadata is in ZooKeeper
+ * @param source the configuration of the old broker that serves as the model
+ * @param derivedSettings the settings inherited from that broker, plus those that the strategy adds
+ * @param targetSettings the inventory's {@code target.settings}
+ * @param quorumListeners the controllers' listeners; empty if the metadata is in ZooKeeper
  */
 public record BrokerTemplate(
         BrokerFile source, Map<String, String> derived, Map<String, String> chosen, List<Listener> quorumListeners) {
@@ -53,7 +54,10 @@ public record BrokerTemplate(
         quorumListeners = List.copyOf(quorumListeners);
     }
 
-    /** Orders brokers. Those among the voters are controllers too, and each gets its rack if the cluster uses racks. */
+    /**
+     * Builds the step that provisions the brokers. A broker among the voters is also a controller, and each broker gets
+     * its rack if the cluster uses racks.
+     */
     public ProvisionNodes brokers(
             String datacenter, String version, List<PlannedNode> nodes, List<PlannedNode> voters, boolean hasRacks) {
         boolean allVote = !nodes.isEmpty() && voters.containsAll(nodes);
@@ -75,12 +79,18 @@ public record BrokerTemplate(
         return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, common, Optional.of(byNode));
     }
 
-    /** Orders dedicated controllers. They need the brokers' settings, because they create topics and elect leaders by them. */
+    /**
+     * Builds the step that provisions dedicated controllers. They need the brokers' settings, which govern topic
+     * creation and leader election.
+     */
     public ProvisionNodes controllers(String datacenter, String version, List<PlannedNode> nodes) {
         return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, settings(Role.CONTROLLER));
     }
 
-    /** Returns the ordered settings that differ from the source's. The check of the new brokers expects these values. */
+    /**
+     * Returns the new brokers' settings that differ from the source's. The check of the new brokers expects these
+     * values.
+     */
     public Map<String, String> plannedDifferences() {
         Map<String, String> differences = settings(Role.BROKER);
         differences
@@ -96,7 +106,9 @@ public record BrokerTemplate(
                 || setting.getValue().equals(source.running().effective().get(setting.getKey()));
     }
 
-    /** Returns the chosen keys that another dynamic default of the source's cluster would override, sorted. */
+    /**
+     * Returns the sorted keys of {@code target.settings} that a different cluster-wide dynamic default would override.
+     */
     public List<String> overriddenChoices() {
         EffectiveSettings clusterWide = new EffectiveSettings(source.running().clusterWide());
         EffectiveSettings wanted = new EffectiveSettings(chosen);
@@ -107,14 +119,14 @@ public record BrokerTemplate(
                 .toList();
     }
 
-    /** Returns the configuration of a new broker that is no controller. */
+    /** Returns the configuration of a new broker that is not a controller. */
     public BrokerFile broker() {
         return new BrokerFile(settings(Role.BROKER), Set.of());
     }
 
     private Map<String, String> settings(Role role) {
         Map<String, String> settings = EffectiveSettings.overlay(derived, chosen);
-        // An empty value is how the operator drops a key that could not be read.
+        // The operator sets an empty value to drop a key whose value Convoy could not read.
         source.secrets().forEach(key -> settings.remove(key, ""));
         List<Listener> bound = new ArrayList<>();
         List<Listener> advertised = new ArrayList<>();
@@ -159,7 +171,10 @@ public record BrokerTemplate(
         return Optional.ofNullable(chosen.get(key)).map(Listener::parseAll);
     }
 
-    /** Leaves out the controllers' listeners. KRaft has no use for the control plane listener of a ZooKeeper cluster. */
+    /**
+     * Removes the controllers' listeners from the list. For KRaft it also removes the control plane listener, which
+     * only ZooKeeper clusters use.
+     */
     private List<Listener> forBrokers(List<Listener> listeners) {
         Set<String> others = new HashSet<>(quorumNames());
         if (!quorumListeners.isEmpty()) {
@@ -181,7 +196,10 @@ public record BrokerTemplate(
         return quorumListeners.stream().map(Listener::name).toList();
     }
 
-    /** Spells out Kafka's defaults: a listener named after a protocol speaks it, and a controller listener speaks plain text. */
+    /**
+     * Builds {@code listener.security.protocol.map} with Kafka's defaults made explicit: a listener named after a
+     * protocol uses that protocol, and a controller listener uses plain text.
+     */
     private String protocolMap(Map<String, String> settings) {
         Map<String, String> protocols = new TreeMap<>(new BrokerFile(derived, Set.of()).protocols());
         protocols.putAll(new BrokerFile(settings, Set.of()).protocols());

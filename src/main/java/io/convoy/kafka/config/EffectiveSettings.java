@@ -11,14 +11,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A broker's settings in a form in which equal behaviour has equal text: synonyms are resolved and values are normalised. */
+/**
+ * A broker's settings in canonical form: synonyms are resolved and values are normalised, so that settings with the
+ * same effect compare equal.
+ */
 final class EffectiveSettings {
 
     private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
     private static final String DEFAULT_PRINCIPAL_BUILDER =
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
 
-    /** Keys that set the same thing. The first one that has a value wins. */
+    /**
+     * Groups of keys that configure the same setting. In each group, the first key that has a value takes precedence.
+     */
     private static final List<List<String>> SYNONYMS = List.of(
             List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours"),
             List.of("log.roll.ms", "log.roll.hours"),
@@ -28,10 +33,10 @@ final class EffectiveSettings {
     private static final Set<String> UNORDERED_LISTS = Set.of("log.cleanup.policy", SettingKeys.SASL_MECHANISMS);
 
     /**
-     * One value.
+     * The value of one setting.
      *
-     * @param normal what is compared
-     * @param shown what the operator reads
+     * @param normalized the form that is compared
+     * @param displayText the form that is shown to the operator
      */
     record Value(String normal, String shown) {
 
@@ -60,7 +65,7 @@ final class EffectiveSettings {
         return all;
     }
 
-    /** Returns the key under which this one is compared. */
+    /** Returns the key under which the given key and its synonyms are compared. */
     static String canonicalKey(String key) {
         return SYNONYMS.stream()
                 .filter(keys -> keys.contains(key))
@@ -73,7 +78,7 @@ final class EffectiveSettings {
         return values.keySet();
     }
 
-    /** Returns a key's value; for a listener's key without an override, the broker-wide value. */
+    /** Returns a key's value. For a listener-specific key without an override, returns the broker-wide value. */
     Optional<Value> find(String key) {
         return Optional.ofNullable(values.get(key))
                 .or(() -> Optional.ofNullable(values.get(SettingKeys.withoutListener(key))));
@@ -104,7 +109,10 @@ final class EffectiveSettings {
                 .orElse(value);
     }
 
-    /** Kafka 3.6 split one limit into two; the old one applies where a new one has its default. */
+    /**
+     * Resolves the timestamp limits. Kafka 3.6 split one limit into two; the old limit applies wherever a new one has
+     * its default.
+     */
     private void resolveTimestampLimits() {
         Value difference = values.remove(SettingKeys.TIMESTAMP_DIFFERENCE);
         if (difference != null) {
@@ -114,7 +122,10 @@ final class EffectiveSettings {
         }
     }
 
-    /** Mechanisms and client authentication count per listener, and only where its protocol uses them. */
+    /**
+     * Resolves SASL mechanisms and client authentication for each listener, and keeps them only if the listener's
+     * protocol uses them.
+     */
     private void resolveListenerSecurity(Map<String, String> listeners) {
         Map<String, Value> resolved = new TreeMap<>();
         listeners.forEach((name, protocol) -> {

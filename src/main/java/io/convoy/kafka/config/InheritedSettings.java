@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Selects the settings that new nodes take over from an old broker. A value that Kafka hides becomes a secret reference. */
+/**
+ * Selects the settings that new nodes inherit from an old broker. A value that Kafka hides becomes a secret reference.
+ */
 public final class InheritedSettings {
 
     private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
@@ -18,7 +20,10 @@ public final class InheritedSettings {
 
     private InheritedSettings() {}
 
-    /** For nodes that join the source's cluster, where its cluster-wide dynamic settings apply by themselves. */
+    /**
+     * Returns the settings for nodes that join the source cluster. Its cluster-wide dynamic settings apply to them
+     * automatically and are not copied.
+     */
     public static Map<String, String> forSameCluster(BrokerFile source, VersionChange versions, boolean isOnZooKeeper) {
         Map<String, String> settings = forVersion(source, source.common(), versions);
         if (isOnZooKeeper && versions.isChange()) {
@@ -27,7 +32,9 @@ public final class InheritedSettings {
         return settings;
     }
 
-    /** For the nodes of a new KRaft cluster. */
+    /**
+     * Returns the settings for the nodes of a new KRaft cluster, including the source's cluster-wide dynamic settings.
+     */
     public static Map<String, String> forSecondCluster(BrokerFile source, VersionChange versions) {
         Map<String, String> settings = forVersion(
                 source,
@@ -40,7 +47,10 @@ public final class InheritedSettings {
         return settings;
     }
 
-    /** Reduces a managed service's broker to its settings about data. Its listeners and plugins work only at that service. */
+    /**
+     * Reduces the configuration of a managed service's broker to its data-related settings, because its listeners and
+     * plugins work only in that service.
+     */
     public static BrokerFile dataSettingsOf(BrokerFile source, int port) {
         Map<String, String> settings = new TreeMap<>(source.running().effective());
         settings.entrySet()
@@ -50,7 +60,10 @@ public final class InheritedSettings {
         return new BrokerFile(settings, Set.of());
     }
 
-    /** Returns the keys about access that {@link #dataSettingsOf} drops although new listeners do not replace them, sorted. */
+    /**
+     * Returns the sorted access-control keys that {@link #keepDataSettings} drops and that the new listeners do not
+     * replace.
+     */
     public static List<String> droppedAccessKeys(BrokerFile source) {
         Set<String> ofListeners =
                 Set.of(BrokerFile.INTER_BROKER_LISTENER, SettingKeys.SASL_MECHANISMS, SettingKeys.CLIENT_AUTH);
@@ -69,7 +82,8 @@ public final class InheritedSettings {
         if (!versions.isChange()) {
             return settings;
         }
-        // The default size changed in 2.5, and the default limit of timestamps in 4.0.
+        // Keep the source's effective values: the default message size changed in 2.5, and the default timestamp limit
+        // in 4.0.
         EffectiveSettings effective = new EffectiveSettings(source.running().effective());
         List<String> pinned = versions.isTargetBefore(4, 0)
                 ? List.of("message.max.bytes")

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a reviewer must know about the new brokers' settings, and the choices in {@code target.settings} that cannot work. */
+/**
+ * Produces plan findings about the new brokers' settings: warnings for the reviewer, and blockers for entries of {@code
+ * target.settings} that cannot work.
+ */
 public final class OrderFindings {
 
     private static final String CHOSEN = "target.settings";
@@ -221,7 +224,10 @@ public final class OrderFindings {
         return keys.stream().map(Provisioning::secretPlaceholder).collect(Collectors.joining(", "));
     }
 
-    /** Convoy knows one address of each new node, but a broker may advertise another name to each network. */
+    /**
+     * Warns if an old broker advertises several hosts. Convoy knows only one address for each new node, but a broker
+     * may advertise a different name to each network.
+     */
     private void reportAdvertisedHosts() {
         List<Listener> advertised = template.source().advertised().stream()
                 .filter(listener ->

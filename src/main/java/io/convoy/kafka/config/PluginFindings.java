@@ -9,16 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What a planner says of settings that need more on a new broker's machine than a line in its file. Pure. */
+/**
+ * Produces plan findings for settings that need more than a configuration entry on a new broker, such as a plugin or a
+ * shared secret.
+ */
 final class PluginFindings {
 
     private static final String TIERED = "remote.log.storage.system.enable";
     private static final String CLASS_PATH = "remote.log.storage.manager.class.path";
 
-    /** Of both names that it has had. */
+    /** Matches both the old and the new name of the delegation token secret key. */
     private static final Pattern TOKEN_SECRET = Pattern.compile("delegation\\.token\\.(master|secret)\\.key");
 
-    /** Names of classes, as in {@code authorizer.class.name}, that Kafka does not bring with it. */
+    /** Matches keys whose values are class names, such as {@code authorizer.class.name}. */
     private static final Pattern CLASS_KEY =
             Pattern.compile("(.*\\.class(\\.name)?|.*\\.classes|metric\\.reporters|.*\\.callback\\.handler\\.class)");
 

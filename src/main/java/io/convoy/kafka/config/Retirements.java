@@ -13,19 +13,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Creates the steps that delete Kafka nodes, with the ports by which a provisioner sees whether a node still runs. */
+/**
+ * Creates the steps that delete Kafka nodes. Each step lists the ports that a provisioner probes to see whether a node
+ * still runs.
+ */
 public final class Retirements {
 
     private Retirements() {}
 
-    /** Deletes the nodes that a step has provided. */
+    /** Creates the step that deletes the nodes that the given step provisioned. */
     public static RetireNodes undoing(ProvisionNodes step) {
         Map<String, Integer> ports = new TreeMap<>();
         step.nodes().forEach(node -> ports.putAll(NodePorts.configured(step.software(), step.settingsOf(node))));
         return new RetireNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Optional.of(ports));
     }
 
-    /** Deletes a second cluster as a whole. Its nodes have no ids in the step, so that nothing waits for their replicas to move. */
+    /**
+     * Creates the step that deletes a whole second cluster. The step lists its nodes without ids, so that it does not
+     * wait for their replicas to move.
+     */
     public static RetireNodes ofSecondCluster(ProvisionNodes step, List<PlannedNode> unnumbered) {
         return new RetireNodes(
                 step.datacenter(),
@@ -35,7 +41,10 @@ public final class Retirements {
                 undoing(step).ports());
     }
 
-    /** Deletes the old brokers. Where each has a port of its own, the inventory's contact points tell the ports. */
+    /**
+     * Creates the step that deletes the old brokers. If the brokers use different ports, the step lists none and the
+     * inventory's contact points supply them.
+     */
     public static RetireNodes ofOldBrokers(
             MovingNodes move, List<PlannedNode> nodes, BrokerFile source, Optional<KafkaView> view) {
         long different = view.stream()
@@ -51,7 +60,7 @@ public final class Retirements {
         return ofOldNodes(move, nodes, ports);
     }
 
-    /** Deletes the old dedicated controllers. */
+    /** Creates the step that deletes the old dedicated controllers. */
     public static RetireNodes ofOldControllers(MovingNodes move, List<PlannedNode> nodes, List<Listener> listeners) {
         return ofOldNodes(move, nodes, ports(listeners));
     }

@@ -3,7 +3,7 @@ package io.convoy.kafka.config;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Classifies the keys of {@code server.properties}. A listener's override of a key counts like the key itself. */
+/** Classifies the keys of {@code server.properties}. A listener-specific override is classified like its base key. */
 final class SettingKeys {
 
     static final String AUTHORIZER = "authorizer.class.name";
@@ -19,7 +19,10 @@ final class SettingKeys {
     /** Keys of the authorizer. The broker does not define them, so it hides their values. */
     static final Set<String> AUTHORIZER_KEYS = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
-    /** Another value deletes records, weakens durability, or changes what clients may send and get. */
+    /**
+     * Keys for which a different value deletes records, weakens durability, or changes what clients may send and
+     * receive.
+     */
     private static final Set<String> DATA = Set.of(
             "auto.create.topics.enable",
             "compression.type",
@@ -55,14 +58,17 @@ final class SettingKeys {
             TIMESTAMP_BEFORE,
             TIMESTAMP_DIFFERENCE);
 
-    /** Size limits that do harm only when they are lower. */
+    /** Size limits that are harmful only when the new value is lower. */
     private static final Set<String> MINIMUMS = Set.of(
             "fetch.max.bytes",
             "replica.fetch.max.bytes",
             "replica.fetch.response.max.bytes",
             "socket.request.max.bytes");
 
-    /** Another value opens access, locks clients out, or separates the broker from its peers or its remote segments. */
+    /**
+     * Keys for which a different value opens access, locks clients out, or separates the broker from its peers or its
+     * remote segments.
+     */
     private static final Set<String> ACCESS = Set.of(
             "alter.config.policy.class.name",
             "connections.max.reauth.ms",

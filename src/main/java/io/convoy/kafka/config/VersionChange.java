@@ -12,7 +12,9 @@ public record VersionChange(String source, String target) {
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,3})(?:\\.(\\d{1,3}))?.*");
     private static final int MINORS_PER_MAJOR = 1000;
 
-    /** The source's version, and {@code target.version} where the inventory chooses one. */
+    /**
+     * Returns the change from the cluster's version to {@code target.version}, which defaults to the cluster's version.
+     */
     public static VersionChange of(Cluster cluster) {
         return new VersionChange(
                 cluster.version(), Provisioning.of(cluster).version().orElse(cluster.version()));

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 /** Chooses the nodes that vote in a KRaft quorum. */
 public final class Voters {
 
-    /** Five voters tolerate two failures. Every further one only slows down each change of the metadata. */
+    /** Five voters tolerate two failures. More voters only slow down every metadata change. */
     public static final int MOST = 5;
 
     private Voters() {}
 
-    /** Returns at most so many nodes, spread evenly over the racks, in the order in which they were given. */
+    /** Returns at most {@code maxVoters} nodes, spread evenly over the racks, in their original order. */
     public static List<PlannedNode> choose(List<PlannedNode> nodes, int most) {
         Map<String, Integer> perRack = new HashMap<>();
         Map<PlannedNode, Integer> placeInRack = new HashMap<>();

@@ -1,4 +1,7 @@
-/** The settings that new brokers are ordered with, and their comparison with the settings that the brokers then have. */
+/**
+ * Derives the settings with which new brokers are provisioned, and compares them with the settings of the running
+ * brokers.
+ */
 @NullMarked
 package io.convoy.kafka.config;
 

@@ -6,9 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What an operator accepted by answering the cutover step. The check before the retirement does not object to it again.
+ * The clients that an operator accepted by answering the cutover step. The check before the old brokers are retired
+ * does not object to them again.
  *
- * @param includesUnobserved whether Convoy could not see all clients at that time
+ * @param includesUnobserved whether Convoy was unable to observe all clients at that time
  */
 record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
 

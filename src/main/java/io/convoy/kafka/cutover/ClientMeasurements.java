@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Turns a {@link ClientWatch} into a table of the evidence. Pure. */
+/** Converts a {@link ClientWatch} into a table for the run's evidence. */
 final class ClientMeasurements {
 
     private static final List<String> BLIND_SPOTS = List.of(

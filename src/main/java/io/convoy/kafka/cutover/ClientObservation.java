@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** One reason to think that a client still has the old brokers in its bootstrap list. */
+/** One indication that a client still has the old brokers in its bootstrap list. */
 record ClientObservation(String name, Kind kind, String description) {
 
     private static final int MOST_OBJECTIONS = 100;
@@ -20,7 +20,7 @@ record ClientObservation(String name, Kind kind, String description) {
         REJOINED,
         UNTRACEABLE;
 
-        /** Tells whether the observation ends by itself when the client is restarted with the new list. */
+        /** Returns whether the observation disappears once the client is restarted with the new bootstrap list. */
         boolean isTransient() {
             return this == NOT_RESTARTED || this == SENDS_REQUESTS;
         }
@@ -30,7 +30,10 @@ record ClientObservation(String name, Kind kind, String description) {
         }
     }
 
-    /** Returns one objection for each of the first clients. The others follow when these are gone or waived. */
+    /**
+     * Returns one objection per client, up to {@link #MAX_OBJECTIONS}. Further clients are reported once these have
+     * left or been waived.
+     */
     static List<StepObjection> toObjections(List<ClientObservation> observations) {
         return groupByClient(observations).entrySet().stream()
                 .limit(MOST_OBJECTIONS)

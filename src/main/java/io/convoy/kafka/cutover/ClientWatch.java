@@ -21,13 +21,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tracks which clients may still have the old brokers in their bootstrap list, from the cutover until the brokers stop. Pure.
+ * Tracks which clients may still have the old brokers in their bootstrap list, from the cutover until the brokers stop.
  *
- * <p>A client cannot change its list while it runs, so one that has not restarted still has the list that it had. One that restarts
- * with the old list has to send a request to an old broker.
+ * <p>A client cannot change its list while it runs, so a client that has not restarted still has its old list. A client
+ * that restarts with the old list has to send a request to an old broker.
  *
- * @param untraceableTopics those of producers without idempotence at the first poll, whose restart Convoy cannot see
- * @param requestFailures why the latest poll may have missed requests
+ * @param untraceableTopics the topics that had non-idempotent producers at the first poll; Convoy cannot see such
+ *     producers restart
+ * @param requestFailures the reasons why the latest poll may have missed requests
  */
 record ClientWatch(
         Times times,
@@ -37,15 +38,23 @@ record ClientWatch(
         RequestLog requests,
         List<String> requestFailures) {
 
-    /** A request counter shows a request for this long. A client whose counter exists already can be missed in a longer pause. */
+    /**
+     * The time for which a broker's request rate reflects a request. If polls are further apart, a client that already
+     * has a counter can be missed.
+     */
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
 
-    /** After a longer pause between two polls, the earlier observation is out of date and the count restarts. */
+    /** After a longer gap between two polls, the earlier observation is out of date and the quiet time restarts. */
     private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(2);
 
     private static final String NOTE = "kafka-clients/watch";
 
-    /** @param quietSince when a client was last seen, plus the time since then that was not observed */
+    /**
+     * The times of the first poll, the start of the quiet time and the latest poll.
+     *
+     * @param quietSince the time when a client was last seen, moved forward by the time since then that was not
+     *     observed
+     */
     record Times(Instant begun, Instant quietSince, Instant polled) {}
 
     static Optional<ClientWatch> find(RunNotes notes) {
@@ -56,7 +65,7 @@ record ClientWatch(
         notes.keep(NOTE, this);
     }
 
-    /** The first sample must include the producers. */
+    /** Starts a watch from the first sample, which must include the producers. */
     static ClientWatch begin(ClientSample sample, List<String> untraceableTopics, Instant now) {
         return new ClientWatch(
                 new Times(now, now, now),
@@ -67,7 +76,7 @@ record ClientWatch(
                 sample.requests().failures());
     }
 
-    /** Begins a watch to which every client is new. */
+    /** Starts a watch that knows no clients, so that every client counts as new. */
     static ClientWatch beginEmpty(Instant now) {
         ProducerSample noProducers = new ProducerSample(List.of(), Optional.empty());
         return begin(
@@ -76,7 +85,11 @@ record ClientWatch(
                 now);
     }
 
-    /** @param waived clients that do not restart the quiet time */
+    /**
+     * Returns the watch after another poll.
+     *
+     * @param waivedClients the clients that do not restart the quiet time
+     */
     ClientWatch next(ClientSample sample, Set<String> waived, Instant now) {
         ClientWatch next = new ClientWatch(
                 new Times(times.begun(), now, now),
@@ -123,7 +136,7 @@ record ClientWatch(
                 .toList();
     }
 
-    /** Lists what speaks against each client, ordered by kind and name. */
+    /** Lists all observations of clients that may still use the old brokers, ordered by kind and name. */
     List<ClientObservation> listObservations() {
         List<ClientObservation> all = new ArrayList<>();
         members.findNotRestarted().forEach(member -> all.add(notRestarted(member.name(), member.describe())));
@@ -165,7 +178,10 @@ record ClientWatch(
                                 : " (running, possibly with the old list: " + Objection.names(started) + ")"));
     }
 
-    /** Lists the members and producers that may be this client. Only members tell their client id and their host. */
+    /**
+     * Lists the newly started group members and producers that may be the named client. Kafka reports a client id and a
+     * host only for group members.
+     */
     private List<String> listStartedDuring(String name, Sighting sighting) {
         Stream<String> consumers = members.findNew()
                 .filter(tracked ->

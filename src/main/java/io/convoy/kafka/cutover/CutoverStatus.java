@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides from one poll what the cutover step waits for, and says so.
+ * Decides from one poll what the cutover step still waits for, and builds the step's outcome.
  *
  * @param remaining the observations of clients that are not waived
  */
@@ -95,7 +95,10 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
                 : ". Convoy cannot see all clients: " + Objection.names(watch.listFailures());
     }
 
-    /** Kafka keeps only the number of a producer without transactions, but the client logs that number when it starts. */
+    /**
+     * Explains how to identify a non-transactional producer. Kafka keeps only its producer id, but the client logs that
+     * id when it starts.
+     */
     private String describeProducerSearch() {
         return remaining.stream()
                         .anyMatch(observation -> observation.description().contains(ProducerReader.UNNAMED))

@@ -10,15 +10,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Follows the members of consumer groups from the first poll of the cutover. Pure.
+ * Tracks the members of consumer groups from the first poll of the cutover.
  *
  * @param firstIds the member ids at the first poll
- * @param firstOrigins the {@linkplain GroupMember#origin origins} at the first poll
+ * @param firstOrigins the {@linkplain GroupMember#stableKey stable keys} of the members at the first poll
  * @param present the members at the latest poll
  */
 record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<Tracked> present) {
 
-    /** @param absentAt the last poll without this member */
+    /**
+     * A member that was present at the latest poll.
+     *
+     * @param absentAt the time of the last poll at which this member was absent
+     */
     record Tracked(GroupMember member, Instant absentAt) {}
 
     static MemberWatch begin(List<GroupMember> members, Instant now) {
@@ -43,7 +47,9 @@ record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<Tracked>
         return present.stream().map(Tracked::member).filter(member -> firstIds.contains(member.id()));
     }
 
-    /** Finds members whose new id does not prove a restart. */
+    /**
+     * Finds members that have a new id but a known stable key. They may have rejoined their group without restarting.
+     */
     Stream<GroupMember> findRejoined() {
         return findNew().map(Tracked::member).filter(member -> firstOrigins.contains(member.origin()));
     }

@@ -11,20 +11,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Follows idempotent and transactional producers from the first poll of the cutover. Partitions remember a producer for a day after
- * it has stopped, so only one that writes counts as running. Pure.
+ * Tracks idempotent and transactional producers from the first poll of the cutover. Partitions keep a producer's state
+ * for a day after it has stopped, so only a producer that writes counts as running.
  *
- * @param known by identity
- * @param writing those that wrote between the last two samples
- * @param failure why the latest sample is empty
+ * @param known the producers by {@link ProducerTrace#identity}
+ * @param writing the producers that wrote between the last two samples
+ * @param failure the reason why the latest sample is empty
  */
 record ProducerWatch(
         Instant sampledAt, Map<String, Tracked> known, List<ProducerTrace> writing, Optional<String> failure) {
 
-    /** @param appearance empty for a producer of the first sample */
+    /**
+     * The last known position of one producer.
+     *
+     * @param appearance when the producer first wrote; empty if it was already in the first sample
+     */
     record Tracked(long position, Optional<Appearance> appearance) {}
 
-    /** The two samples between which a producer wrote for the first time. */
+    /** The times of the two samples between which a producer wrote for the first time. */
     record Appearance(Instant after, Instant before) {}
 
     static ProducerWatch begin(ProducerSample sample, Instant now) {

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Every client that was seen to send a request to an old broker. A client that restarts with the old bootstrap list asks an old broker
- * only once, so no sighting is ever forgotten. Pure.
+ * Records every client that was seen to send a request to an old broker. A client that restarts with the old bootstrap
+ * list contacts an old broker only once, so no sighting is ever removed.
  *
- * @param counters the latest reading of each broker
- * @param sightings by the client's name
+ * @param counters the latest request counters of each broker
+ * @param sightings the sightings by client name
  */
 record RequestLog(Map<String, Counters> counters, Map<String, Sighting> sightings) {
 
@@ -25,7 +25,9 @@ record RequestLog(Map<String, Counters> counters, Map<String, Sighting> sighting
 
     record Counters(Instant readAt, Set<String> clients) {
 
-        /** Tells whether a counter that exists now proves a request after this reading. */
+        /**
+         * Returns whether a counter that exists now for the client proves that it sent a request after this reading.
+         */
         boolean isNew(String client, Instant now) {
             return !clients.contains(client) || readAt.plus(COUNTER_LIFETIME).isBefore(now);
         }

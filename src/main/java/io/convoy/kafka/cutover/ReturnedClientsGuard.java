@@ -35,7 +35,10 @@ import java.util.stream.Collectors;
 @Singleton
 public class ReturnedClientsGuard implements DeletionGuard {
 
-    /** A check reads every partition, and the step is polled often while brokers stop. */
+    /**
+     * How long a successful check is reused. A check reads every partition, and the step is polled often while brokers
+     * stop.
+     */
     private static final Duration VALID_FOR = Duration.ofSeconds(30);
 
     private static final Duration CHECK_AGAIN = Duration.ofSeconds(10);
@@ -104,7 +107,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
         ClientWatch watch = poll(cutover, context, waived);
         Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
         Set<String> confirmed = confirmation.map(ClientConfirmation::clients).orElse(Set.of());
-        // An answer covers every client that was running then, also one that was idle.
+        // The operator's answer covers every client that was running at that time, including idle ones.
         List<ClientObservation> remaining = watch.listObservations().stream()
                 .filter(seen -> !waived.contains(seen.name()) && !confirmed.contains(seen.name()))
                 .filter(seen -> confirmation.isEmpty() || seen.kind().isRequest())
@@ -132,17 +135,24 @@ public class ReturnedClientsGuard implements DeletionGuard {
         return obstacle;
     }
 
-    /** A run of an earlier release has no notes of its cutover. Its running clients cannot be told from restarted ones any more. */
+    /**
+     * Samples the clients and updates the stored watch. A run from an earlier release has no stored watch, so its
+     * running clients cannot be distinguished from restarted ones.
+     */
     private ClientWatch poll(LeaveClients cutover, StepContext context, Set<String> waived) {
         ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
         ClientSample sample = sampler.sample(context.cluster(), cutover.brokers(), true);
         ClientWatch watch = earlier.next(sample, waived, context.now());
-        // Each check compares producers with the cutover's last sample, so that one that wrote once stays an objection.
+        // Each check compares producers with the cutover's last sample, so that a producer that wrote only once remains
+        // an objection.
         watch.withProducers(earlier.producers()).keepIn(context.notes());
         return watch;
     }
 
-    /** Plans without JMX never set the quota that makes brokers count, and plans of earlier releases remove it before this check. */
+    /**
+     * Returns whether the quota that makes brokers count requests per client is in place. Plans without JMX never set
+     * it, and plans of earlier releases remove it before this check.
+     */
     private static boolean isCountingRequests(Position position) {
         return position.done(NameClients.class)
                 .reduce((earlier, later) -> later)

@@ -1,4 +1,7 @@
-/** Follows the clients of a shared cluster from the cutover until the old brokers stop. Begin with {@link ClientWatch}. */
+/**
+ * Tracks the clients of a shared cluster from the cutover until the old brokers stop. The central type is {@link
+ * ClientWatch}.
+ */
 @NullMarked
 package io.convoy.kafka.cutover;
 

@@ -15,20 +15,24 @@ import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 
 /**
- * What one broker says of its cluster beyond brokers and partitions.
+ * The facts about a cluster, other than its brokers and partitions, that are read from one broker.
  *
- * @param version of the software, without what comes behind the second dot: no broker tells that
- * @param isVersionGuessed whether the version is only that of the protocol between brokers, which may be pinned to an older one
- * @param zookeeper as in {@code zookeeper.connect}; empty where there is none
- * @param groups how many consumer groups there are
- * @param listeners by which clients come in, with their protocols
+ * @param version the major and minor Kafka version; brokers do not report the patch version
+ * @param isVersionGuessed whether the version was taken from the inter-broker protocol, which may be pinned to an older
+ *     version
+ * @param zooKeeperConnect the value of {@code zookeeper.connect}; an empty string if it is not set
+ * @param groupCount the number of consumer groups
+ * @param listeners the client listeners by name, with their security protocols
  */
 record BrokerFacts(
         String version, boolean isVersionGuessed, String zookeeper, int groups, Map<String, String> listeners) {
 
     private static final String METADATA_VERSION = "metadata.version";
 
-    /** The first level of the metadata's form that each version of Kafka brought (MetadataVersion in its sources). */
+    /**
+     * Maps the first {@code metadata.version} level of each Kafka release to that release (see {@code MetadataVersion}
+     * in Kafka's sources).
+     */
     private static final TreeMap<Short, String> VERSIONS = new TreeMap<>(Map.ofEntries(
             level(7, "3.3"),
             level(8, "3.4"),

@@ -25,10 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** From what a running cluster says to the inventory's form. Pure. */
+/** Converts the state of a running Kafka cluster into an inventory entry. */
 final class DiscoveredKafka {
 
-    // A cluster does not know where it stands; whoever edits the file does.
+    // A cluster does not know its own location. The operator fills it in when editing the inventory.
     private static final String UNKNOWN = "unknown";
     private static final int CONTACT_POINTS = 6;
     private static final int LONGEST_LABEL = 63;
@@ -47,7 +47,7 @@ final class DiscoveredKafka {
                 quorum.isPresent() ? Optional.of(KafkaMetadata.KRAFT) : zookeeper(facts.zookeeper()));
     }
 
-    /** Kafka has no names for clusters, but an id that nobody else has. */
+    /** Derives a cluster name from the unique cluster id, because Kafka clusters have no names. */
     static ClusterName name(String clusterId) {
         String label = "kafka-" + clusterId.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         return new ClusterName(
@@ -99,7 +99,10 @@ final class DiscoveredKafka {
         return labels;
     }
 
-    /** The servers, and behind the first slash the path in which the cluster lives. */
+    /**
+     * Parses {@code zookeeper.connect}: a list of servers, optionally followed by a chroot path. Returns empty if it
+     * names no server.
+     */
     static Optional<KafkaMetadata> zookeeper(String connect) {
         int slash = connect.indexOf('/');
         String servers = slash < 0 ? connect : connect.substring(0, slash);

@@ -10,7 +10,7 @@ import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import jakarta.inject.Singleton;
 
-/** Reads a running Kafka cluster by one of its brokers. */
+/** Discovers a running Kafka cluster through one of its brokers. */
 @Singleton
 final class KafkaDiscovery implements ClusterDiscovery {
 
@@ -32,7 +32,7 @@ final class KafkaDiscovery implements ClusterDiscovery {
         } catch (UnreachableKafkaException e) {
             throw refusal(way, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            // Racks may have names that no inventory allows.
+            // For example, a rack may have a name that the inventory does not allow.
             throw refusal(way, "its names are not valid in an inventory: " + e.getMessage());
         }
     }

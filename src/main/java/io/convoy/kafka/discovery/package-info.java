@@ -1,4 +1,7 @@
-/** Reads running Kafka clusters into the inventory's form. Nobody imports it: the container finds what is in it. */
+/**
+ * Converts running Kafka clusters into inventory entries. No other package imports this one; its beans are found by
+ * dependency injection.
+ */
 @NullMarked
 package io.convoy.kafka.discovery;
 

@@ -14,12 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What the guards read from one Kafka cluster. Every failed read is thrown. */
+/** The reads that deletion guards make on one Kafka cluster. A failed read always throws an exception. */
 interface ClusterContents extends LogReader {
 
     LiveBrokers readBrokers();
 
-    /** See {@link io.convoy.kafka.acls.AclReader#readVisibility(Collection, Set)}. */
+    /**
+     * Reads which topics in these brokers' log directories are hidden from Convoy. See {@link
+     * io.convoy.kafka.acls.AclReader#readVisibility(Collection, Set)}.
+     */
     TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> suspects);
 
     /** Reads the offset range of every partition, except those of internal topics. */
@@ -30,7 +33,10 @@ interface ClusterContents extends LogReader {
     /** Reads up to which offset MirrorMaker has copied each partition of that source to this cluster. */
     Function<PartitionId, Optional<Long>> readCopiedOffsets(String source);
 
-    /** Lists the topics of those partitions that know an idempotent or transactional producer other than that source's MirrorMaker. */
+    /**
+     * Lists the topics in which one of these partitions has an idempotent or transactional producer other than the
+     * given source's MirrorMaker.
+     */
     Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source);
 
     /** Opens the clusters of a run. */
@@ -39,7 +45,7 @@ interface ClusterContents extends LogReader {
         /** Opens the one cluster to which old and new brokers belong. */
         ClusterContents openShared(Cluster cluster);
 
-        /** Opens one of two separate clusters. */
+        /** Opens the source or the destination of a two-cluster migration. */
         ClusterContents open(Cluster cluster, String datacenter);
     }
 }

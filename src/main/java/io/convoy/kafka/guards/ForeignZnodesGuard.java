@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Lets other users' znodes be deleted from a forked ensemble only while the old ensemble still has their paths. */
+/**
+ * Allows the znodes of other applications to be deleted from a forked ensemble only while the old ensemble still has
+ * the same paths.
+ */
 @Singleton
 public final class ForeignZnodesGuard implements DeletionGuard {
 

@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The hidden topics that a run has found. They are remembered because their log directories cannot be read once their brokers stop.
+ * The topics that a run has found to be hidden from Convoy by ACLs. They are stored because their log directories
+ * cannot be read once their brokers stop.
  */
 record HiddenTopics(List<String> names) {
 
     static final Duration RECHECK = Duration.ofSeconds(5);
 
-    /** Reads the log directories of these brokers, and keeps the result for later polls and for the evidence. */
+    /** Reads the log directories of these brokers, and stores the result for later polls and for the evidence. */
     static TopicVisibility read(
             ClusterContents contents, Collection<Integer> brokers, String datacenter, StepContext context) {
         String key = "kafka/hidden-topics/" + datacenter;
@@ -28,7 +29,8 @@ record HiddenTopics(List<String> names) {
                 .orElse(List.of());
         TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(known));
         context.notes().keep(key, new HiddenTopics(List.copyOf(visibility.hidden())));
-        // The last reading of all directories stays in the evidence, beside the readings while the brokers stop.
+        // Partial readings, taken while brokers stop, use their own key so that the last complete reading stays in the
+        // evidence.
         boolean isComplete = visibility.isComplete(1);
         context.notes()
                 .measure(

@@ -25,10 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets no broker of a shared cluster be stopped, unregistered or deleted while it may hold a topic that Convoy cannot see.
+ * Prevents a broker of a shared cluster from being stopped, unregistered or deleted while it may hold a topic that
+ * Convoy cannot see.
  *
- * <p>The steps themselves check the replicas in the cluster's metadata. This guard proves that the metadata is complete: by the log
- * directories of a broker that runs, and by the ACLs for one that is down.
+ * <p>The steps themselves check the replicas in the cluster's metadata. This guard proves that the metadata is
+ * complete: from the log directories of a running broker, and from the ACLs if a broker is down.
  */
 @Singleton
 public final class HiddenTopicsGuard implements DeletionGuard {
@@ -71,7 +72,10 @@ public final class HiddenTopicsGuard implements DeletionGuard {
                 : Optional.empty();
     }
 
-    /** Dedicated controllers have no log directories with topics, and the plans of two clusters have other guards. */
+    /**
+     * Returns whether the step deletes brokers of a shared cluster. Dedicated controllers hold no topics, and
+     * two-cluster plans have other guards.
+     */
     private static boolean hasBrokers(RetireNodes retire, ChangePlan plan) {
         Set<String> names = retire.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
         return plan.steps().stream()

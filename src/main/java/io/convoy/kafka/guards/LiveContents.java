@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads a running cluster for the guards. */
+/** Implements {@link ClusterContents} by reading a running cluster. */
 record LiveContents(ClusterEndpointAdmin admin) implements ClusterContents {
 
     static Source of(KafkaConnections connections) {
@@ -84,7 +84,10 @@ record LiveContents(ClusterEndpointAdmin admin) implements ClusterContents {
         });
     }
 
-    /** MirrorMaker writes only in transactions. A transactional producer that no id names any more may be an earlier one of its own. */
+    /**
+     * Returns whether the producer is not MirrorMaker, which writes only in transactions. A transactional producer that
+     * no longer has a transactional id may be an earlier MirrorMaker producer, so it does not count.
+     */
     private static boolean isOtherProducer(ProducerState producer, Map<Long, String> transactionalIds, String source) {
         String id = transactionalIds.get(producer.producerId());
         return id == null

@@ -24,10 +24,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Lets a rollback delete MirrorMaker's destination only if the source is readable and the destination holds nothing but copies.
+ * Allows a rollback to delete MirrorMaker's destination only if the source is readable and the destination holds
+ * nothing but copies.
  *
- * <p>Applications that both consume and produce write there as soon as they move, and nothing copies their records back. Such records
- * show in three ways: in a partition to which MirrorMaker never copied, by their producer's id, or by arriving after MirrorMaker stopped.
+ * <p>Applications that both consume and produce write to the destination as soon as they move, and nothing copies their
+ * records back. The guard detects such records in three ways: they are in a partition to which MirrorMaker never
+ * copied, they have another producer's id, or they arrived after MirrorMaker stopped.
  */
 @Singleton
 public final class MirrorRollbackGuard implements DeletionGuard {

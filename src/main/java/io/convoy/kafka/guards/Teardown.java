@@ -17,19 +17,23 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Repeats a proof while all brokers of a cluster are deleted, which itself makes the cluster unreadable.
+ * Repeats a guard's proof while all brokers of a cluster are deleted, which eventually makes the cluster unreadable.
  *
  * <ol>
- *   <li>The first successful proof is stored with the nodes that run, one poll before the step may act.
- *   <li>Every later poll repeats it, also while an operator stops the nodes by hand. An objection withdraws the stored proof.
- *   <li>A failed read is tolerated only if a proof is stored and a node that ran then has stopped since.
+ * <li>The first successful proof is stored together with the running nodes, one poll before the step may act.
+ * <li>Every later poll repeats the proof, also while an operator stops the nodes by hand. An objection discards the
+ * stored proof.
+ * <li>A failed read is tolerated only if a proof is stored and a node that was running then has since stopped.
  * </ol>
  */
 record Teardown(Provisioners provisioners) {
 
     private static final Duration AT_ONCE = Duration.ofMillis(100);
 
-    /** Covers the takeover after a crash. A run that was paused for longer has not begun to stop nodes. */
+    /**
+     * How long an unused proof stays valid; long enough for another instance to take over after a crash. A run that was
+     * paused for longer has not begun to stop nodes.
+     */
     private static final Duration UNUSED_PROOF_LIFETIME = Duration.ofMinutes(10);
 
     /**
@@ -39,7 +43,12 @@ record Teardown(Provisioners provisioners) {
      */
     record Proof(List<String> runningNodes, Instant at, boolean wasUsed) {}
 
-    /** @param mayHoldData false for brokers that were never seen to form a cluster; they go even if they cannot be read */
+    /**
+     * Runs the proof, and returns the outcome that holds the step back, or empty if the step may act.
+     *
+     * @param mayHoldData false if the brokers were never seen to form a cluster; they are then deleted even if they
+     *     cannot be read
+     */
     Optional<Outcome> check(
             RetireNodes step, boolean mayHoldData, StepContext context, Supplier<Optional<Outcome>> proof) {
         Map<String, ProvisionState> states = new TreeMap<>();
@@ -87,7 +96,10 @@ record Teardown(Provisioners provisioners) {
                         Outcome.waiting("The proof for " + step.datacenter() + " holds and is being stored", AT_ONCE));
     }
 
-    /** A provisioner that fails says nothing about the node. */
+    /**
+     * Returns whether the node is known not to be running. A provisioner failure does not count, because it reveals
+     * nothing about the node.
+     */
     private static boolean isDown(ProvisionState state) {
         return state instanceof ProvisionState.Absent
                 || state instanceof ProvisionState.Stopped

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Collects, by topic, what the deletion of one of two clusters would lose. An override names each as {@code topic:NAME}. */
+/**
+ * Collects, by topic, the data that deleting one side of a two-cluster migration would lose. An override accepts each
+ * loss as {@code topic:NAME}.
+ */
 final class TopicLosses {
 
     private static final String TYPE = "topic";
@@ -38,7 +41,10 @@ final class TopicLosses {
         return StepObjection.loss("cluster", datacenter, detail);
     }
 
-    /** Compares the log directories with the topics that the strategy handles. Returns the wait for hidden topics. */
+    /**
+     * Compares the log directories with the topics that the strategy handles. Returns an outcome that holds the step
+     * back if topics are hidden from Convoy.
+     */
     Optional<Outcome> checkLogDirectories(ClusterContents contents) {
         TopicVisibility visibility =
                 HiddenTopics.read(contents, contents.readBrokers().ids(), datacenter, context);
@@ -72,7 +78,10 @@ final class TopicLosses {
                 .isPresent();
     }
 
-    /** Returns the wait for the losses that no override has named, and for further objections. */
+    /**
+     * Returns an outcome that holds the step back for the losses that no override has accepted and for the other
+     * objections; empty if there are none.
+     */
     Optional<Outcome> raise(String remedy, List<StepObjection> further) {
         List<StepObjection> objections = new ArrayList<>(further);
         details.forEach((topic, detail) -> objections.add(StepObjection.loss(TYPE, topic, detail)));
@@ -80,7 +89,7 @@ final class TopicLosses {
                 context, "Nothing in " + datacenter + " is deleted yet. " + remedy, objections, RECHECK);
     }
 
-    /** Waits until the cluster has been watched for the quiet time. */
+    /** Returns a waiting outcome until the cluster has been observed for the whole quiet time. */
     Optional<Outcome> awaitQuiet(Instant firstRead, Duration quiet) {
         Duration watched = Duration.between(firstRead, context.now());
         return watched.compareTo(quiet) >= 0

@@ -16,13 +16,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the guards take from the plan of a move between two clusters.
+ * The parameters of a two-cluster migration that the guards extract from its plan.
  *
- * @param mirrorPrefix the prefix of MirrorMaker's copies, which may be the empty string; absent in a drain-out
+ * @param quiet the time without writes that must pass before a cluster is deleted
+ * @param mirrorPrefix the topic prefix of MirrorMaker's copies, which may be the empty string; absent in a drain-out
  */
 record TwoClusterRun(String source, String destination, Duration quiet, Optional<String> mirrorPrefix) {
 
-    /** Returns empty for the plan of any other strategy. */
+    /** Extracts the parameters from a plan; returns empty if the plan is not a two-cluster migration. */
     static Optional<TwoClusterRun> of(ChangePlan plan) {
         return findFirst(plan, MakeTopics.class).flatMap(topics -> findFirst(plan, AwaitQuiet.class)
                 .map(quiet -> new TwoClusterRun(
@@ -32,7 +33,10 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
                         findFirst(plan, TranslateGroups.class).map(TranslateGroups::prefix))));
     }
 
-    /** A plan without measurements is from a release that kept no notes, so its destination always counts as used. */
+    /**
+     * Returns whether the destination may have been used. A plan without measurement steps comes from a release that
+     * did not record this, so its destination always counts as used.
+     */
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
         return DestinationInUse.isNoted(notes)
                 || findFirst(plan, KafkaStep.MeasureOffsets.class).isEmpty();

@@ -1,4 +1,7 @@
-/** Repeats the proofs before Kafka brokers or topics are deleted. Each guard reads through {@link ClusterContents}. */
+/**
+ * Guards that repeat their safety checks immediately before Kafka brokers or topics are deleted. Each guard reads
+ * through {@link ClusterContents}.
+ */
 @NullMarked
 package io.convoy.kafka.guards;
 

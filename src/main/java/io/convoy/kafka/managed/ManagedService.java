@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Who runs a cluster's brokers where the cluster itself does not say so: none of these takes in brokers from elsewhere. */
+/**
+ * The managed services and operators that can run a cluster's brokers. None of them lets outside brokers join the
+ * cluster.
+ */
 public enum ManagedService {
     MSK("Amazon MSK", hosts(".*\\.kafka(-serverless)?\\..*\\.amazonaws\\.com(\\.cn)?")),
     CONFLUENT_CLOUD("Confluent Cloud", hosts(".*\\.confluent\\.cloud")),
@@ -18,7 +21,7 @@ public enum ManagedService {
     STRIMZI("Strimzi", StrimziTraces::isSeen);
 
     private final String label;
-    // It has no state.
+    // The predicate is stateless.
     @SuppressWarnings("ImmutableEnumChecker")
     private final Predicate<ServiceTraces> isSeen;
 
@@ -27,7 +30,10 @@ public enum ManagedService {
         this.isSeen = isSeen;
     }
 
-    /** What the inventory says counts more than what is seen: names of brokers may be one's own. */
+    /**
+     * Detects the service that runs a cluster. The inventory's label takes precedence over observation, because brokers
+     * may have custom host names.
+     */
     public static Optional<ManagedService> of(ServiceTraces traces) {
         return first(service ->
                         traces.said().filter(service.word()::equalsIgnoreCase).isPresent())
@@ -43,12 +49,12 @@ public enum ManagedService {
         return traces -> traces.hasHost(named);
     }
 
-    /** As an inventory's label spells it, for example {@code confluent-cloud}. */
+    /** Returns the name used in the inventory's label, for example {@code confluent-cloud}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Why its cluster cannot be shared with brokers of one's own. */
+    /** Explains why self-managed brokers cannot join this service's cluster. */
     public String objection() {
         return label + " runs its brokers, and no brokers from elsewhere can join them";
     }

@@ -5,12 +5,12 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a planner says of a cluster whose brokers somebody else runs. Pure. */
+/** Produces plan findings for a cluster whose brokers are run by a managed service or by Strimzi. */
 public final class ServiceFindings {
 
     private ServiceFindings() {}
 
-    /** Why no brokers can join it; nothing for a cluster whose brokers are one's own. */
+    /** Returns the reasons why new brokers cannot join the cluster; empty for a self-managed cluster. */
     public static List<Finding> ofJoining(ServiceTraces traces) {
         List<Finding> findings = new ArrayList<>();
         ManagedService.of(traces).ifPresent(service -> {
@@ -27,7 +27,7 @@ public final class ServiceFindings {
         return findings;
     }
 
-    /** What is to be known of it when clients leave it for another cluster. */
+    /** Returns the warnings that apply when clients move from this cluster to a separate one. */
     public static List<Finding> ofLeaving(ServiceTraces traces) {
         return ManagedService.of(traces)
                 .filter(ManagedService.STRIMZI::equals)

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a cluster shows of who runs its brokers.
+ * The information from which a managed service is detected.
  *
- * @param labels the inventory's
- * @param view the running cluster; empty where nobody could look at it
- * @param listeners the names of those for clients and brokers, as far as they are known
+ * @param labels the cluster's labels in the inventory
+ * @param view the state of the running cluster; empty if it could not be read
+ * @param listeners the known names of the client and inter-broker listeners
  */
 public record ServiceTraces(Map<String, String> labels, Optional<KafkaView> view, Collection<String> listeners) {
 
@@ -24,7 +24,7 @@ public record ServiceTraces(Map<String, String> labels, Optional<KafkaView> view
         listeners = List.copyOf(listeners);
     }
 
-    /** What people, or an importer, have said. */
+    /** Returns the service that an operator or an importer named in the inventory's labels. */
     Optional<String> said() {
         return Optional.ofNullable(labels.get(KafkaCluster.RUN_BY));
     }

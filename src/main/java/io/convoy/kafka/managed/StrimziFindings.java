@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What Strimzi's operators would undo. They compare a cluster with its resources every two minutes: see {@code
- * KafkaReconciler}, {@code KafkaConfigurationDiff} and {@code NodeIdAssignor} in their sources.
+ * Produces plan findings about the changes that Strimzi's operators would revert. They reconcile a cluster with its
+ * resources every two minutes: see {@code KafkaReconciler}, {@code KafkaConfigurationDiff} and {@code NodeIdAssignor}
+ * in Strimzi's sources.
  */
 final class StrimziFindings {
 

@@ -3,15 +3,15 @@ package io.convoy.kafka.managed;
 import java.util.regex.Pattern;
 
 /**
- * By what a cluster of Strimzi is known. Topics do not count: a MirrorMaker may have copied them to a cluster that Strimzi does not
- * run.
+ * Detects a cluster that Strimzi runs. Topic names are not used for this, because MirrorMaker may have copied them to a
+ * cluster that Strimzi does not run.
  */
 final class StrimziTraces {
 
-    /** Of the service before its pods; clients from outside see other names. */
+    /** Matches the host name of a pod behind Strimzi's broker service. Clients outside Kubernetes see other names. */
     private static final Pattern HOST = Pattern.compile(".*\\.[a-z0-9-]+-kafka-brokers(\\..*)?");
 
-    /** For brokers among each other; every version since 0.21 calls it so. */
+    /** The name of the inter-broker listener in every Strimzi version since 0.21. */
     private static final String REPLICATION = "REPLICATION-9091";
 
     private static final Pattern DIRECTORY = Pattern.compile("/var/lib/kafka/data(-\\d+)?/kafka-log\\d+");

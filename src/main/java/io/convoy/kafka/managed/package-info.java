@@ -1,6 +1,6 @@
 /**
- * Knows who runs a cluster's brokers where that is somebody else, and what that means for a move. Its doors are {@link
- * ManagedService} and {@link ServiceFindings}.
+ * Detects managed Kafka services and reports how they restrict a migration. The entry points are {@link ManagedService}
+ * and {@link ManagedServiceFindings}.
  */
 @NullMarked
 package io.convoy.kafka.managed;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The committed offsets of one group for one topic, before and after a move. Pure. */
+/** The committed offsets of one group for one topic, before and after a migration. */
 record GroupComparison(String group, String topic, Optional<GroupOffsets> before, Optional<GroupOffsets> after) {
 
     static final List<String> COLUMNS =

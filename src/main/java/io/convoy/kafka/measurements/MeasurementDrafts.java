@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The steps that measure offsets, for the plans of all strategies. Pure.
+ * Builds the plan steps that measure offsets, for all strategies.
  *
- * @param datacenters the two clusters; empty for a shared cluster
+ * @param datacenters the source and the destination of a two-cluster migration; empty for a shared cluster
  */
 public record MeasurementDrafts(List<String> datacenters) {
 
@@ -22,7 +22,10 @@ public record MeasurementDrafts(List<String> datacenters) {
         return new MeasurementDrafts(List.of(source, destination));
     }
 
-    /** A rollback between two clusters measures only the source, because a broken destination is a reason to roll back. */
+    /**
+     * Builds the step that records the baseline. Its undo step measures only the source, because a broken destination
+     * may be the reason for the rollback.
+     */
     public StepDraft before(String phase) {
         return StepDraft.of(
                         phase,

@@ -19,10 +19,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares two snapshots of one cluster and writes the tables of the evidence, changed rows first. Pure.
+ * Compares two offset snapshots of one cluster and builds the evidence tables, changed rows first.
  *
- * @param cluster names the cluster in titles and sentences
- * @param before empty if the first measurement was skipped
+ * @param cluster the cluster's name in titles and sentences
+ * @param before the baseline; empty if the first measurement was skipped
  */
 record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetSnapshot after) {
 
@@ -45,7 +45,11 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
                 listUnreadPartitions(snapshot).toList());
     }
 
-    /** @param blindSpots those that depend on the strategy */
+    /**
+     * Builds the evidence table of the topics.
+     *
+     * @param blindSpots the strategy-specific facts that the measurement cannot show
+     */
     Measurement measureTopics(List<String> blindSpots) {
         List<String> unobserved = new ArrayList<>(blindSpots);
         snapshots().flatMap(OffsetComparison::listUnreadPartitions).forEach(unobserved::add);

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The offsets of one cluster at one moment. It is stored in the run's notes, with two numbers for each partition and one entry for
- * each topic of a group.
+ * The offsets of one cluster at one moment. It is stored in the run's notes, with two numbers for each partition and
+ * one entry for each topic of a group.
  *
- * @param topics by name
- * @param groups by group and then by topic
- * @param unreadGroups those whose coordinator did not answer
+ * @param topics the offsets by topic name
+ * @param groups the committed offsets by group and then by topic
+ * @param unreadGroups the groups whose coordinator did not answer
  */
 record OffsetSnapshot(
         Instant at,
@@ -21,9 +21,10 @@ record OffsetSnapshot(
     /**
      * The offsets that a group has committed for one topic.
      *
-     * @param partitions how many have a committed offset
+     * @param partitions the number of partitions with a committed offset
+     * @param sum the sum of the committed offsets
      * @param lag the sum of their distances to the end offsets
-     * @param belowStart in how many of them the committed offset is below the start offset
+     * @param belowStart the number of partitions whose committed offset is below the start offset
      */
     record GroupOffsets(int partitions, long sum, long lag, int belowStart) {
 

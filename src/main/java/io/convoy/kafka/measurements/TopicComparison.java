@@ -9,17 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One topic before and after a move. Partitions are compared one by one, so that growth in one cannot hide a loss in another. Pure.
+ * One topic before and after a migration. Partitions are compared one by one, so that growth in one cannot hide a loss
+ * in another.
  *
- * @param before empty if the topic was not listed then
- * @param after empty if the topic is not listed any more
+ * @param before the baseline; empty if the topic was not listed then
+ * @param after the current offsets; empty if the topic is no longer listed
  */
 record TopicComparison(String name, Optional<TopicOffsets> before, Optional<TopicOffsets> after) {
 
     static final List<String> COLUMNS = List.of(
             "topic", "partitions", "offsets before", "offsets after", "in sync before", "in sync after", "changes");
 
-    /** What happened to a topic, apart from new records; the most serious first. */
+    /** The kinds of change to a topic other than new records, most serious first. */
     enum Change {
         END_WENT_BACK("an end offset went back"),
         GONE("deleted or no longer visible"),

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The offset ranges and the replicas of one topic.
+ * The offset ranges and replica counts of one topic.
  *
- * @param id changes when the topic is deleted and created again; the same for all topics before Kafka 2.8
- * @param starts by partition; {@link #UNREAD} where the leader did not answer
+ * @param id the topic id, which changes when the topic is recreated; all topics have the same id before Kafka 2.8
+ * @param starts the start offsets by partition; {@link #UNREAD} if the leader did not answer
  * @param ends the high watermarks, in the same form
- * @param replicas the total of all partitions
- * @param inSync how many of these replicas are in sync
+ * @param replicas the number of replicas of all partitions
+ * @param inSync the number of these replicas that are in sync
  */
 record TopicOffsets(String id, List<Long> starts, List<Long> ends, int replicas, int inSync) {
 
@@ -40,7 +40,10 @@ record TopicOffsets(String id, List<Long> starts, List<Long> ends, int replicas,
         return inSync + " of " + replicas;
     }
 
-    /** Relates a group's committed offset to one partition. */
+    /**
+     * Computes a group's lag on one partition from its committed offset, and whether that offset is below the start
+     * offset.
+     */
     OffsetSnapshot.GroupOffsets locate(int partition, long committed) {
         return isRead(partition)
                 ? new OffsetSnapshot.GroupOffsets(

@@ -1,4 +1,7 @@
-/** Records offsets and in-sync replicas before and after a move, for the evidence. Begin with {@link MeasureOffsetsHandler}. */
+/**
+ * Records offsets and in-sync replicas before and after a migration, for the evidence. The entry point is {@link
+ * MeasureOffsetsHandler}.
+ */
 @NullMarked
 package io.convoy.kafka.measurements;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Which brokers hold which partition, the preferred leader first. */
+/** The brokers that hold each partition's replicas, with the preferred leader first. */
 public record Assignment(Map<PartitionId, List<BrokerId>> replicas) {
 
     public static final Assignment NONE = new Assignment(Map.of());
@@ -18,7 +18,7 @@ public record Assignment(Map<PartitionId, List<BrokerId>> replicas) {
         replicas = Collections.unmodifiableMap(copy);
     }
 
-    /** The same with nothing on these brokers. */
+    /** Returns a copy of this assignment with these brokers removed from every partition. */
     public Assignment without(Set<BrokerId> gone) {
         Map<PartitionId, List<BrokerId>> rest = new TreeMap<>(replicas);
         rest.replaceAll((partition, brokers) ->

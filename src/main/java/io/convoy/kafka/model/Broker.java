@@ -4,9 +4,9 @@ import io.convoy.base.ByteSize;
 import java.util.Optional;
 
 /**
- * One broker.
+ * A broker on which replicas can be placed.
  *
- * @param rack its {@code broker.rack}, where it has one
- * @param capacity the most bytes of replicas that it may hold, those that it holds already included
+ * @param rack its {@code broker.rack}, if set
+ * @param capacity the maximum size of its replicas, including those that it already holds
  */
 public record Broker(BrokerId id, Optional<String> rack, Optional<ByteSize> capacity) {}

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A broker's configuration, in the keys of {@code server.properties}.
+ * A broker's configuration, using the keys of {@code server.properties}.
  *
  * @param settings the keys that are set for this broker, in its file or dynamically
- * @param secrets keys that are set but whose values Kafka hides: passwords, and every key that the broker itself does not define,
- *     such as {@code super.users}
- * @param differing the settings in which other brokers of the cluster differ, as text
+ * @param secrets the keys that are set but whose values Kafka hides: passwords, and every key that the broker itself
+ *     does not define, such as {@code super.users}
+ * @param differingSettings descriptions of the settings in which other brokers of the cluster differ
  */
 public record BrokerFile(Map<String, String> settings, Set<String> secrets, List<String> differing, Running running) {
 
@@ -48,7 +48,7 @@ public record BrokerFile(Map<String, String> settings, Set<String> secrets, List
             "node.id",
             "process.roles");
 
-    /** Keys that locate the metadata, which a move changes. */
+    /** Keys that locate the cluster metadata. A migration changes them. */
     private static final Set<String> METADATA_LOCATION = Set.of(
             "controller.quorum.auto.join.enable",
             "controller.quorum.bootstrap.servers",
@@ -56,11 +56,11 @@ public record BrokerFile(Map<String, String> settings, Set<String> secrets, List
             "zookeeper.connect");
 
     /**
-     * What the running broker reports beyond its own keys.
+     * The settings that a running broker reports in addition to its explicitly set keys.
      *
-     * @param effective every readable key with the value in force, defaults included; empty text where it has none
-     * @param clusterWide dynamic defaults of the whole cluster, which take precedence over the file
-     * @param release major and minor version of the software, where the broker's defaults reveal it
+     * @param effective every readable key with its effective value, including defaults; an empty string if it has none
+     * @param clusterWide the dynamic defaults of the whole cluster, which take precedence over the file
+     * @param release the major and minor Kafka version, if the broker's defaults reveal it
      */
     public record Running(Map<String, String> effective, Map<String, String> clusterWide, Optional<String> release) {
 
@@ -76,7 +76,7 @@ public record BrokerFile(Map<String, String> settings, Set<String> secrets, List
         differing = List.copyOf(differing);
     }
 
-    /** A broker of which only these keys are known. */
+    /** Creates the configuration of a broker for which only these keys are known. */
     public BrokerFile(Map<String, String> settings, Set<String> secrets) {
         this(settings, secrets, List.of(), new Running(settings, Map.of(), Optional.empty()));
     }

@@ -1,6 +1,6 @@
 package io.convoy.kafka.model;
 
-/** The number of one broker ({@code broker.id}, {@code node.id}). */
+/** The id of one broker ({@code broker.id} or {@code node.id}). */
 public record BrokerId(int value) implements Comparable<BrokerId> {
 
     public BrokerId {

@@ -3,7 +3,10 @@ package io.convoy.kafka.model;
 import java.util.List;
 import java.util.Optional;
 
-/** Brokers by their ids, with the racks that the cluster says they are in; one that is down has none. */
+/**
+ * Builds {@link Broker} values from ids, with the racks and capacities that the cluster reports. A broker that is down
+ * has neither.
+ */
 public final class BrokersSeen {
 
     private BrokersSeen() {}

@@ -3,12 +3,12 @@ package io.convoy.kafka.model;
 import java.util.Optional;
 
 /**
- * One log directory of a broker that is alive.
+ * One log directory of a live broker.
  *
- * @param held bytes of the replicas in it
- * @param total bytes of its volume; empty where Kafka does not tell (before 3.3)
- * @param usable bytes that are left of it; empty too
- * @param failure why it is offline
+ * @param held the size in bytes of the replicas in the directory
+ * @param total the size in bytes of its volume; empty before Kafka 3.3
+ * @param usable the free bytes on the volume; empty before Kafka 3.3
+ * @param failure the reason why the directory is offline
  */
 public record Disk(
         BrokerId broker,
@@ -18,20 +18,23 @@ public record Disk(
         Optional<Long> usable,
         Optional<String> failure) {
 
-    /** Of an empty disk so much stays free: segments grow while others are deleted. */
+    /** The fraction of a volume that is kept free, because segments grow before older ones are deleted. */
     private static final double KEPT_FREE = 0.15;
 
-    /** With less left, a copy at full speed would fill it before anybody looks again. */
+    /** With less free space, a copy at full speed could fill the disk before the next poll. */
     private static final long TOO_LITTLE = 2L << 30;
 
     private static final double TOO_SMALL_A_PART = 0.03;
 
-    /** Bytes of replicas that it may hold at most, those in it included; of a disk that is nearly full, half of what is left. */
+    /**
+     * Returns the maximum bytes of replicas for this disk, including those that it already holds. On a nearly full
+     * disk, half of the free space is usable.
+     */
     Optional<Long> capacity() {
         return usable.flatMap(left -> total.map(all -> held + left - (long) Math.min(KEPT_FREE * all, left / 2.0)));
     }
 
-    /** Whether nothing more may be copied to it. */
+    /** Returns whether the disk is too full to receive more replicas. */
     public boolean isFull() {
         return usable.flatMap(left -> total.map(all -> left < Math.min(TOO_LITTLE, TOO_SMALL_A_PART * all)))
                 .orElse(false);

@@ -14,11 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Who belongs to a ZooKeeper ensemble, by its own word ({@code /zookeeper/config}).
+ * The membership of a ZooKeeper ensemble, as stored in {@code /zookeeper/config}.
  *
- * @param servers what stands behind {@code server.N=}, by N
- * @param version raised by each reconfiguration, 0 before the first; negative where it is not told
- * @param isWeighed whether votes have weights, or are counted by groups
+ * @param servers the value of each {@code server.N} entry, by N
+ * @param version the configuration version, which each reconfiguration raises; 0 before the first, and negative if it
+ *     is not reported
+ * @param isWeighted whether votes are weighted or counted by groups
  */
 public record EnsembleConfig(SortedMap<Integer, String> servers, long version, boolean isWeighed) {
 
@@ -51,7 +52,7 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
         return new EnsembleConfig(servers, version, WEIGHED.matcher(text).find());
     }
 
-    /** Those that vote. */
+    /** Returns the ids of the servers that are not observers. */
     public SortedSet<Integer> voters() {
         return servers.entrySet().stream()
                 .filter(server -> !server.getValue().split(";", 2)[0].endsWith(":observer"))
@@ -63,20 +64,25 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
         return servers.isEmpty() ? 0 : servers.lastKey();
     }
 
-    /** As lines of {@code zoo.cfg}. */
+    /** Returns the {@code server.N} entries as {@code zoo.cfg} settings. */
     public Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>();
         servers.forEach((id, value) -> settings.put(PREFIX + id, value));
         return settings;
     }
 
-    /** The host of a server's quorum and election ports, as it is written; an IPv6 address is in brackets. */
+    /**
+     * Returns the host of a server's quorum and election ports exactly as configured; an IPv6 address is in brackets.
+     */
     public String hostOf(int id) {
         Matcher host = HOST.matcher(servers.getOrDefault(id, ""));
         return host.find() ? host.group() : "";
     }
 
-    /** The servers that are written as {@code 0.0.0.0} or {@code [::]}, an address at which no other server can reach them. */
+    /**
+     * Returns the ids of the servers configured as {@code 0.0.0.0} or {@code [::]}, an address at which no other server
+     * can reach them.
+     */
     public List<Integer> wildcards() {
         return servers.keySet().stream()
                 .filter(id -> WILDCARD.matcher(hostOf(id)).matches())
@@ -103,7 +109,10 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
         return new EnsembleConfig(replaced, version, isWeighed);
     }
 
-    /** The line of one more server, with the quorum and election ports of the first existing one. */
+    /**
+     * Builds the {@code server.N} entry for an additional server, with the quorum and election ports of the first
+     * existing server.
+     */
     public Map.Entry<String, String> line(int id, Endpoint server, String role) {
         Matcher ports = PORTS.matcher(servers.isEmpty() ? "" : servers.get(servers.firstKey()));
         boolean known = ports.matches();

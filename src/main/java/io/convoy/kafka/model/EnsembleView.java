@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A ZooKeeper ensemble as it was seen.
+ * A snapshot of a ZooKeeper ensemble.
  *
- * @param states of those of its servers that the inventory names
- * @param settings a server's answer to {@code conf}; empty where none allows that command
- * @param registrations what each server that serves requests holds under the cluster's chroot
+ * @param states the states of the servers that the inventory names
+ * @param settings one server's response to {@code conf}; empty if no server allows that command
+ * @param registrations the Kafka cluster that each serving server holds under the cluster's chroot
  */
 public record EnsembleView(
         EnsembleConfig config,
@@ -20,9 +20,9 @@ public record EnsembleView(
         List<Registration> registrations) {
 
     /**
-     * The Kafka cluster that one server knows under a chroot.
+     * The Kafka cluster that is registered under a chroot on one server.
      *
-     * @param brokers ids of the brokers that have a session with the server's ensemble
+     * @param brokers the ids of the brokers that have a session with the server's ensemble
      */
     public record Registration(Endpoint server, Optional<String> clusterId, Set<Integer> brokers) {
         public Registration {
@@ -36,7 +36,7 @@ public record EnsembleView(
         registrations = List.copyOf(registrations);
     }
 
-    /** A view of the members only. */
+    /** Creates a snapshot that contains only the membership and the server states. */
     public EnsembleView(EnsembleConfig config, List<ServerState> states) {
         this(config, states, Map.of(), List.of());
     }
@@ -45,7 +45,7 @@ public record EnsembleView(
         return states.stream().flatMap(state -> state.version().stream()).findFirst();
     }
 
-    /** Servers that have no vote at this moment, for whatever reason. */
+    /** Returns the servers that are currently neither leader nor follower. */
     public List<ServerState> ill() {
         return states.stream().filter(state -> !state.votes()).toList();
     }

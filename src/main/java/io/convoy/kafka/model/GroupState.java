@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A consumer group in one cluster.
+ * The state of a consumer group in one cluster.
  *
- * @param members that are alive
- * @param assigned what these read at the moment
- * @param committed how far it has read, by its own word
+ * @param members the number of live members
+ * @param assigned the partitions that are currently assigned to them
+ * @param committed the committed offsets by partition
  */
 public record GroupState(String name, int members, Set<PartitionId> assigned, Map<PartitionId, Long> committed) {
 
@@ -19,7 +19,7 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
         committed = java.util.Collections.unmodifiableMap(new TreeMap<>(committed));
     }
 
-    /** The offset that it has committed; 0 where it has committed none. */
+    /** Returns the group's committed offset for the partition, or 0 if it has none. */
     public long readTo(PartitionId partition) {
         return committed.getOrDefault(partition, 0L);
     }
@@ -28,14 +28,14 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
         return members > 0;
     }
 
-    /** Topics of which it has read something, or reads now. */
+    /** Returns the topics for which the group has committed offsets or current assignments. */
     public Set<String> topics() {
         Set<String> topics = committed.keySet().stream().map(PartitionId::topic).collect(Collectors.toSet());
         topics.addAll(topicsNow());
         return topics;
     }
 
-    /** Topics that its members read at the moment. */
+    /** Returns the topics that are currently assigned to the group's members. */
     public Set<String> topicsNow() {
         return assigned.stream().map(PartitionId::topic).collect(Collectors.toSet());
     }

@@ -3,19 +3,22 @@ package io.convoy.kafka.model;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Topics that belong to a cluster itself, or to a tool that looks after it, and are never carried to another. */
+/** Recognises the topics that belong to Kafka itself or to its tools. They are never migrated to another cluster. */
 public final class InternalTopics {
 
-    /** Brokers of Strimzi write what they measure all the time: who waits until a cluster is quiet would wait for ever. */
+    /** Strimzi's brokers write Cruise Control metrics continuously, so a wait for writes to stop would never end. */
     private static final String OF_CRUISE_CONTROL = "strimzi\\.cruisecontrol\\..*";
 
-    /** For MirrorMaker, which never copies most of these under their own names whatever it is told. */
+    /**
+     * The regular expression for internal topics, also passed to MirrorMaker. MirrorMaker never copies most of them
+     * under their own names, however it is configured.
+     */
     public static final String PATTERN =
             "__.*|\\..*|heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal|" + OF_CRUISE_CONTROL;
 
     private static final Predicate<String> INTERNAL = Pattern.compile(PATTERN).asMatchPredicate();
 
-    /** What no application uses. */
+    /** Matches the internal topics that are certain not to belong to an application. */
     private static final Predicate<String> OF_TOOLS = Pattern.compile(
                     "__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|strimzi.*)|.*\\.internal|"
                             + OF_CRUISE_CONTROL)
@@ -27,7 +30,7 @@ public final class InternalTopics {
         return !INTERNAL.test(topic);
     }
 
-    /** Whether an application might use it all the same: it only has such a name. */
+    /** Returns whether the topic has an internal-looking name but may still belong to an application. */
     public static boolean isDoubtful(String topic) {
         return INTERNAL.test(topic) && !OF_TOOLS.test(topic);
     }

@@ -11,15 +11,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A running Kafka cluster as Convoy sees it at one moment.
+ * A snapshot of a running Kafka cluster.
  *
- * @param brokers those that are alive
- * @param partitions of every topic, internal ones too
- * @param disks the log directories of the brokers that are alive
+ * @param brokers the live brokers
+ * @param partitions the partitions of all topics, including internal ones
+ * @param disks the log directories of the live brokers
  */
 public record KafkaView(String clusterId, List<LiveBroker> brokers, List<PartitionState> partitions, List<Disk> disks) {
 
-    /** One of whose disks nothing is known. */
+    /** Creates a snapshot without disk information. */
     public KafkaView(String clusterId, List<LiveBroker> brokers, List<PartitionState> partitions) {
         this(clusterId, brokers, partitions, List.of());
     }
@@ -32,7 +32,7 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
                 .toList();
     }
 
-    /** The same when some of its partitions, and its brokers, have been looked at again. */
+    /** Returns a copy of this snapshot with the brokers replaced and the given partitions replaced or added. */
     public KafkaView with(List<LiveBroker> alive, List<PartitionState> fresh) {
         Map<PartitionId, PartitionState> known =
                 fresh.stream().collect(Collectors.toMap(PartitionState::id, partition -> partition));
@@ -44,12 +44,12 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
         return new KafkaView(clusterId, alive, now, disks);
     }
 
-    /** Whether a partition that nobody is moving has a replica that lags, on a broker that is alive. */
+    /** Returns whether a partition that is not being reassigned has an out-of-sync replica on a live broker. */
     public boolean hasLaggingReplicas() {
         return anyLagging().isPresent();
     }
 
-    /** One such partition. */
+    /** Finds a partition that is not being reassigned and has an out-of-sync replica on a live broker. */
     public Optional<PartitionState> anyLagging() {
         Set<BrokerId> alive = brokers.stream().map(LiveBroker::id).collect(Collectors.toSet());
         return partitions.stream()
@@ -66,9 +66,9 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
     }
 
     /**
-     * A broker that is alive.
+     * A live broker.
      *
-     * @param free disk space, where the broker tells it (3.3 and later) and somebody has asked
+     * @param freeSpace the free disk space; empty if it was not requested or the broker is older than 3.3
      */
     public record LiveBroker(BrokerId id, String host, int port, Optional<String> rack, Optional<ByteSize> free) {
 
@@ -86,8 +86,8 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
     }
 
     /**
-     * Bytes of replicas that a broker may hold at most; empty where Kafka does not tell. It gives each of its disks as many
-     * partitions, whatever their sizes, so the smallest one decides.
+     * Returns the maximum size of the replicas on a broker; empty if Kafka does not report it. Kafka puts the same
+     * number of partitions on each disk regardless of its size, so the smallest disk sets the limit.
      */
     Optional<ByteSize> capacityOf(BrokerId broker) {
         List<Optional<Long>> capacities = disks.stream()
@@ -106,24 +106,24 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
         return partitions.stream().anyMatch(partition -> partition.id().topic().equals(name));
     }
 
-    /** Partitions of which a broker has a replica, or is to get one. */
+    /** Counts the partitions that have a replica on the broker, including replicas that are being added. */
     public long replicasOn(BrokerId broker) {
         return partitions.stream()
                 .filter(partition -> partition.replicas().assigned().contains(broker))
                 .count();
     }
 
-    /** One replica of every partition. */
+    /** Returns the total size of all partitions, counting one replica of each. */
     public ByteSize data() {
         return data(partition -> true);
     }
 
-    /** The same of one topic. */
+    /** Returns the size of one topic, counting one replica of each partition. */
     public ByteSize dataOf(String topic) {
         return data(partition -> partition.id().topic().equals(topic));
     }
 
-    /** All replicas of each topic. */
+    /** Returns the size of each topic, counting all replicas. */
     public Map<String, ByteSize> dataByTopic() {
         return partitions.stream()
                 .collect(Collectors.toMap(

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One entry of {@code listeners} or {@code advertised.listeners}.
+ * One entry of a broker's {@code listeners} or {@code advertised.listeners}.
  *
- * @param name in upper case, as Kafka normalises it
- * @param host as written; empty for the default interface
+ * @param name the listener name in upper case, as Kafka normalises it
+ * @param host the host as configured; an empty string for the default interface
  */
 public record Listener(String name, String host, int port) {
 

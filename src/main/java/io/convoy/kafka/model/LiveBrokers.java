@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The brokers of a cluster that are alive, in the order of their ids; cheaper to ask for than a whole {@link KafkaView}.
+ * The live brokers of a cluster, ordered by id. They are cheaper to read than a whole {@link KafkaView}.
  *
- * @param clusterId of the cluster that they say they belong to
+ * @param clusterId the cluster id that the brokers report
  */
 public record LiveBrokers(String clusterId, List<LiveBroker> brokers) {
 

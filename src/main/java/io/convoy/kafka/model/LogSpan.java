@@ -1,9 +1,9 @@
 package io.convoy.kafka.model;
 
 /**
- * What a partition holds.
+ * The offset range of one partition.
  *
- * @param start the offset of the oldest record that is kept
+ * @param start the offset of the oldest retained record
  * @param end the offset that the next record will have
  */
 public record LogSpan(long start, long end) {
@@ -14,7 +14,10 @@ public record LogSpan(long start, long end) {
         return start == end;
     }
 
-    /** How many offsets lie between what was read and the end; what is not kept any more cannot be read. */
+    /**
+     * Returns the number of offsets from the given offset to the end, not counting records that have already been
+     * deleted.
+     */
     public long behind(long read) {
         return Math.max(0, end - Math.max(start, read));
     }

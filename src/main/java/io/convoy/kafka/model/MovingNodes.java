@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The nodes between which a cluster moves, as the inventory names them.
+ * The old and the new nodes of a Kafka migration, as the inventory names them.
  *
- * @param source the datacenter that is left
- * @param destination the datacenter that comes
+ * @param source the datacenter that the cluster leaves
+ * @param destination the datacenter that replaces it
  */
 public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destination) {
 
-    /** Where brokers listen to clients, unless somebody says otherwise. */
+    /** The client port that is assumed if the inventory names no contact point. */
     public static final int PORT = 9092;
 
     public static MovingNodes of(Cluster cluster) {
@@ -46,12 +46,12 @@ public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destina
         return nodes(destination);
     }
 
-    /** Old controllers that are no brokers. */
+    /** Returns the old dedicated controllers. */
     public List<PlannedNode> sourceControllers() {
         return controllers(source);
     }
 
-    /** New ones. */
+    /** Returns the new dedicated controllers. */
     public List<PlannedNode> targetControllers() {
         return controllers(destination);
     }
@@ -62,14 +62,14 @@ public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destina
                 .toList();
     }
 
-    /** The new brokers, numbered from {@code first} in the inventory's order. */
+    /** Returns the new brokers, with ids counted from {@code firstId} in the inventory's order. */
     public List<PlannedBroker> brokers(int first) {
         return numbered(first).stream()
                 .map(node -> new PlannedBroker(node.number().orElseThrow(), node.name(), Optional.of(node.rack())))
                 .toList();
     }
 
-    /** The same as nodes that are to be provisioned. */
+    /** Returns the nodes to provision, with ids counted from {@code firstId} in the inventory's order. */
     public List<PlannedNode> numbered(int first) {
         List<PlannedNode> nodes = target();
         return IntStream.range(0, nodes.size())
@@ -81,7 +81,7 @@ public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destina
         return datacenter.nodes(cluster.name()).stream().map(PlannedNode::of).toList();
     }
 
-    /** Where the new brokers listen to clients: where the old ones do. */
+    /** Returns the client port of the new brokers, which is the same as that of the old brokers. */
     public int port() {
         return cluster.access().map(Access::contactPoints).orElse(List.of()).stream()
                 .findFirst()
@@ -89,7 +89,10 @@ public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destina
                 .orElse(PORT);
     }
 
-    /** Whether data that moves crosses a link that somebody pays for. */
+    /**
+     * Returns whether source and destination differ in provider or region, so that data transfer between them is
+     * billed.
+     */
     public boolean crossesALink() {
         return !source.provider().equals(destination.provider())
                 || !source.region().equals(destination.region());

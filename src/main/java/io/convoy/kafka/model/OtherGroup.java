@@ -1,17 +1,16 @@
 package io.convoy.kafka.model;
 
 /**
- * A group of readers that is no consumer group: neither MirrorMaker nor Convoy follows how far it has read.
- *
- * @param isAtWork whether it has members
+ * A share group or a streams group. Unlike for a consumer group, neither MirrorMaker nor Convoy tracks how far it has
+ * read.
  */
 public record OtherGroup(String name, Kind kind, boolean isAtWork) {
 
-    /** Since Kafka 4. */
+    /** The group types that Kafka 4 introduced. */
     public enum Kind {
-        /** Its members share partitions and acknowledge single records (KIP-932). */
+        /** A group whose members share partitions and acknowledge individual records (KIP-932). */
         SHARE,
-        /** An application of Kafka Streams with {@code group.protocol=streams} (KIP-1071). */
+        /** A Kafka Streams application with {@code group.protocol=streams} (KIP-1071). */
         STREAMS
     }
 }

@@ -5,7 +5,7 @@ import java.util.Set;
 /** One partition of a topic. */
 public record PartitionId(String topic, int partition) implements Comparable<PartitionId> {
 
-    /** Topics that brokers themselves live by; each stalled partition of them stalls many clients. */
+    /** The topics that the brokers themselves depend on. One stalled partition of these topics stalls many clients. */
     private static final Set<String> INTERNAL =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
@@ -25,7 +25,7 @@ public record PartitionId(String topic, int partition) implements Comparable<Par
         return byTopic != 0 ? byTopic : Integer.compare(partition, other.partition);
     }
 
-    /** As Kafka writes it, for example {@code orders-7}. */
+    /** Returns Kafka's notation, for example {@code orders-7}. */
     @Override
     public String toString() {
         return topic + "-" + partition;

@@ -4,11 +4,12 @@ import io.convoy.base.ByteSize;
 import java.util.Set;
 
 /**
- * One partition as it was seen.
+ * A snapshot of one partition.
  *
- * @param size bytes of one replica
+ * @param size the size of one replica
  * @param minInSync the topic's {@code min.insync.replicas}
- * @param listed its replicas as the cluster lists them: unlike {@code replicas}, with those on brokers that are gone for good
+ * @param reportedReplicas the replicas as the cluster reports them; unlike {@code replicas}, they include those on
+ *     permanently lost brokers
  */
 public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, int minInSync, Replicas listed) {
 
@@ -16,25 +17,28 @@ public record PartitionState(PartitionId id, Replicas replicas, ByteSize size, i
         this(id, replicas, size, minInSync, replicas);
     }
 
-    /** The same when some brokers are gone for good. */
+    /** Returns a copy whose {@code replicas} exclude these permanently lost brokers. */
     public PartitionState without(Set<BrokerId> gone) {
         return gone.isEmpty() ? this : new PartitionState(id, replicas.without(gone), size, minInSync, listed);
     }
 
-    /** Whether the cluster still counts on a broker that is gone for good: it does until it is told other replicas. */
+    /**
+     * Returns whether the cluster still assigns a replica to a permanently lost broker. It does so until the partition
+     * is reassigned.
+     */
     public boolean listsLostBroker() {
         return listed.assigned().size() > replicas.assigned().size();
     }
 
     /**
-     * How many in-sync replicas it must keep, with so many replicas. Where {@code min.insync.replicas} is above them, no
-     * producer with acks=all was ever answered, and all of them is what can be kept (as KIP-966 counts it).
+     * Returns the number of in-sync replicas that the partition must keep: {@code min.insync.replicas}, capped at the
+     * replication factor as in KIP-966. With a higher setting, no write with {@code acks=all} ever succeeded.
      */
     public int minInSync(int replicationFactor) {
         return Math.min(minInSync, replicationFactor);
     }
 
-    /** Whether a reassignment runs that never ends, because it copies to a broker that is gone for good. */
+    /** Returns whether a running reassignment copies to a permanently lost broker and therefore cannot finish. */
     public boolean waitsForLostBroker() {
         return listed.adding().size() > replicas.adding().size();
     }

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How far a cluster's records were read, at one moment.
+ * A snapshot of a cluster's offset ranges and of how far its consumer groups have read.
  *
- * @param logs of every topic but internal ones
- * @param groups consumer groups, ordered by name
+ * @param logs the offset ranges of all partitions except those of internal topics
+ * @param groups the consumer groups, ordered by name
  */
 public record ReadingView(Map<PartitionId, LogSpan> logs, List<GroupState> groups) {
 
@@ -23,19 +23,22 @@ public record ReadingView(Map<PartitionId, LogSpan> logs, List<GroupState> group
         return groups.stream().filter(group -> group.name().equals(name)).findFirst();
     }
 
-    /** What a partition holds; nothing where there is no such partition. */
+    /** Returns a partition's offset range; an empty range if the partition does not exist. */
     public LogSpan log(PartitionId partition) {
         return logs.getOrDefault(partition, LogSpan.NOTHING);
     }
 
-    /** By topic, the sum of all its partitions' end offsets: it grows with every record. */
+    /** Returns the sum of the end offsets of each topic. The sum grows with every record. */
     public Map<String, Long> written() {
         Map<String, Long> written = new TreeMap<>();
         logs.forEach((partition, log) -> written.merge(partition.topic(), log.end(), Long::sum));
         return written;
     }
 
-    /** Partitions that the group has not read to the end, with where it stands. A partition it never read it has all to read. */
+    /**
+     * Returns the partitions of the group's topics that it has not read to the end, each with the group's position.
+     * Without a committed offset, the position is the start of the log.
+     */
     public Map<PartitionId, Long> unread(GroupState group) {
         Map<PartitionId, Long> unread = new TreeMap<>();
         logs.forEach((partition, log) -> {
@@ -47,7 +50,7 @@ public record ReadingView(Map<PartitionId, LogSpan> logs, List<GroupState> group
         return unread;
     }
 
-    /** Partitions that hold records and that no group reads. */
+    /** Returns the partitions that hold records and that no group reads. */
     public List<PartitionId> unclaimed() {
         return logs.entrySet().stream()
                 .filter(log -> !log.getValue().isEmpty())

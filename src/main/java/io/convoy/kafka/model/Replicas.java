@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The replicas of one partition as the cluster lists them.
+ * The replicas of one partition as the cluster reports them.
  *
- * @param assigned all of them in the order of preference, those that are being added or removed included
- * @param leader none while the partition is offline
- * @param inSync the in-sync set
- * @param adding those that a running reassignment adds
- * @param removing those that a running reassignment will remove
+ * @param assigned all replicas in order of preference, including those that are being added or removed
+ * @param leader the leader; empty while the partition is offline
+ * @param inSync the in-sync replicas
+ * @param adding the replicas that a running reassignment adds
+ * @param removing the replicas that a running reassignment will remove
  */
 public record Replicas(
         List<BrokerId> assigned,
@@ -33,12 +33,15 @@ public record Replicas(
         }
     }
 
-    /** Replicas of which nothing is being reassigned. */
+    /** Creates the replicas of a partition that is not being reassigned. */
     public static Replicas atRest(List<BrokerId> assigned, Optional<BrokerId> leader, Set<BrokerId> inSync) {
         return new Replicas(assigned, leader, inSync, Set.of(), Set.of());
     }
 
-    /** What is left when some brokers are gone for good; the same where nothing would be. */
+    /**
+     * Returns the replicas without those on permanently lost brokers. Returns this object unchanged if no replica would
+     * remain.
+     */
     public Replicas without(Set<BrokerId> gone) {
         List<BrokerId> rest =
                 assigned.stream().filter(broker -> !gone.contains(broker)).toList();
@@ -55,14 +58,14 @@ public record Replicas(
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
-    /** Whether a reassignment to these very brokers runs, in whichever order. */
+    /** Returns whether a reassignment to exactly these brokers, in any order, is running. */
     public boolean isMovingTo(Collection<BrokerId> brokers) {
         Set<BrokerId> wanted = new HashSet<>(assigned);
         wanted.removeAll(removing);
         return isBeingReassigned() && wanted.equals(Set.copyOf(brokers));
     }
 
-    /** Those that are there for good or until they are removed: all but the ones being added. */
+    /** Returns the assigned replicas except those that are still being added. */
     public List<BrokerId> present() {
         return adding.isEmpty()
                 ? assigned

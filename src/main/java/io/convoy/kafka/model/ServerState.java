@@ -7,22 +7,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What one ZooKeeper server says of itself.
+ * The state that one ZooKeeper server reports.
  *
- * @param version for example {@code 3.8.4}; empty while it serves nobody
+ * @param version the ZooKeeper version, for example {@code 3.8.4}; empty while the server does not serve requests
  */
 public record ServerState(Endpoint endpoint, Condition condition, Optional<String> version) {
 
-    /** What a server does. */
+    /** The role of a server in its ensemble, or the reason why it has none. */
     public enum Condition {
-        /** It does not answer. */
+        /** The server does not respond. */
         SILENT,
-        /** It answers and serves nobody: it has no leader yet, or not any more. */
+        /** The server responds but does not serve requests, because it has no leader. */
         LOOKING,
         OBSERVER,
         FOLLOWER,
         LEADER,
-        /** Alone, by a configuration that names no servers: nobody can join it. */
+        /** The server runs alone with a configuration that lists no servers, so no other server can join it. */
         STANDALONE
     }
 
@@ -30,11 +30,7 @@ public record ServerState(Endpoint endpoint, Condition condition, Optional<Strin
         return new ServerState(endpoint, Condition.SILENT, Optional.empty());
     }
 
-    /**
-     * Reads what a server says of itself.
-     *
-     * @param srvr its answer to that word
-     */
+    /** Parses a server's response to the four-letter command {@code srvr}. */
     public static ServerState parse(Endpoint endpoint, String srvr) {
         Map<String, String> lines = values(srvr, ": ");
         return new ServerState(
@@ -54,7 +50,7 @@ public record ServerState(Endpoint endpoint, Condition condition, Optional<Strin
         };
     }
 
-    /** Lines of a key and a value each; others are left out. */
+    /** Parses one key and one value from each line, and skips lines without the separator. */
     public static Map<String, String> values(String answer, String between) {
         return Arrays.stream(answer.split("\\R"))
                 .map(line -> line.split(between, 2))

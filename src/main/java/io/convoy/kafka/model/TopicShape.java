@@ -6,9 +6,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A topic without its records.
+ * The partition count, replication factor and configuration of a topic.
  *
- * @param settings every key of its configuration with the value that holds, whether its own or its broker's
+ * @param settings every configuration key with its effective value, whether set on the topic or inherited from the
+ *     broker
  */
 public record TopicShape(String name, int partitions, int replicationFactor, Map<String, String> settings) {
 
@@ -22,22 +23,25 @@ public record TopicShape(String name, int partitions, int replicationFactor, Map
         settings = java.util.Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** Whether it keeps the last record of every key, as a table does, instead of the newest records. */
+    /** Returns whether the topic's cleanup policy includes log compaction. */
     public boolean isCompacted() {
         return settings.getOrDefault("cleanup.policy", "").contains("compact");
     }
 
-    /** Whether an application of Kafka Streams keeps its state in it, or has records on their way through it. */
+    /** Returns whether the topic is named like a changelog or repartition topic of Kafka Streams. */
     public boolean isOfStreams() {
         return name.endsWith("-changelog") || name.endsWith("-repartition");
     }
 
-    /** Whether it looks like the state of Kafka Connect's workers or of a schema registry: compacted, and called so. */
+    /** Returns whether the topic is compacted and named like a state topic of Kafka Connect or of a schema registry. */
     public boolean isOfTools() {
         return isCompacted() && OF_TOOLS.test(name);
     }
 
-    /** With so many replicas at most; what must be in sync is bounded alike, or nobody could write. */
+    /**
+     * Returns a definition whose replication factor is at most the number of brokers. {@code min.insync.replicas} is
+     * capped too, because writes would otherwise fail.
+     */
     public TopicShape within(int brokers) {
         if (replicationFactor <= brokers) {
             return this;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What clients write to partitions, and read of them.
+ * The client traffic of each partition.
  *
- * @param written bytes a second, on average lately; partitions of which nothing is known are missing
- * @param readers how many consumer groups read each at the moment
+ * @param writeRates the recent average of bytes written per second; partitions without a measurement are missing
+ * @param groupCounts the number of consumer groups that currently read each partition
  */
 public record Traffic(Map<PartitionId, Long> written, Map<PartitionId, Integer> readers) {
 
@@ -18,22 +18,22 @@ public record Traffic(Map<PartitionId, Long> written, Map<PartitionId, Integer> 
         readers = Map.copyOf(readers);
     }
 
-    /** Where no readers are known. */
+    /** Creates traffic figures without any known consumer groups. */
     public Traffic(Map<PartitionId, Long> written) {
         this(written, Map.of());
     }
 
-    /** Bytes a second that each replica of a partition gets. */
+    /** Returns the bytes per second that each replica of the partition receives. */
     public long bytesIn(PartitionId partition) {
         return written.getOrDefault(partition, 0L);
     }
 
-    /** Bytes a second that its leader sends: every record to each follower and each group. */
+    /** Returns the bytes per second that the partition's leader sends to its followers and consumer groups. */
     public long bytesOut(PartitionId partition, int replicationFactor) {
         return bytesIn(partition) * (replicationFactor - 1 + readers.getOrDefault(partition, 0));
     }
 
-    /** Partitions that would never be copied at this rate, because clients write as fast. */
+    /** Returns the partitions whose write rate is at least the given copy rate, so that a copy would never catch up. */
     public List<PartitionId> outrunning(long rate) {
         return written.entrySet().stream()
                 .filter(entry -> entry.getValue() >= rate)

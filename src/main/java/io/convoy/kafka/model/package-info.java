@@ -1,6 +1,6 @@
 /**
- * A Kafka cluster in values: brokers, partitions, replicas, groups, and what is seen of them at one moment. Everybody
- * may know these values.
+ * Value types for a Kafka cluster: brokers, partitions, replicas, groups, and snapshots of them. Any package may depend
+ * on this one.
  */
 @NullMarked
 package io.convoy.kafka.model;

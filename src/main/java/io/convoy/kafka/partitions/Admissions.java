@@ -9,14 +9,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Which brokers a run has let have partitions again, as far as this Convoy has seen to it. One that was down then may come back with
- * what an earlier step had told it, and Kafka would refuse whatever is to go there.
+ * Tracks, in memory, the brokers that this instance has uncordoned for each run. A broker that was down at that time
+ * may return with the cordon that an earlier step set, and Kafka would then reject reassignments to it.
  */
 final class Admissions {
 
     private final Map<RunId, Set<BrokerId>> admitted = new ConcurrentHashMap<>();
 
-    /** Those that are new among the living; counted as admitted only if that works. */
+    /**
+     * Uncordons the live brokers that were not live at the previous call. They are recorded only if the action
+     * succeeds.
+     */
     void admit(RunId run, List<BrokerId> alive, Consumer<List<BrokerId>> admission) {
         Set<BrokerId> known = admitted.getOrDefault(run, Set.of());
         List<BrokerId> fresh =
@@ -27,7 +30,7 @@ final class Admissions {
         admitted.put(run, Set.copyOf(alive));
     }
 
-    /** The next step begins anew. */
+    /** Forgets a run's brokers, so that its next step uncordons them again. */
     void end(RunId run) {
         admitted.remove(run);
     }

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is seen when nothing is left to move. */
+/**
+ * Builds the step's outcome once no partition is left to move: it waits until all replicas are in sync, and then
+ * reports the evidence.
+ */
 final class Arrival {
 
     private static final Duration SOON = Duration.ofSeconds(1);

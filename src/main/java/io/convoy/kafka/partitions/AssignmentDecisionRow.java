@@ -6,7 +6,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.UUID;
 
-/** A row of {@code kafka_settled}. */
+/**
+ * A row of {@code kafka_settled}: the original and the target replica assignment of one run, in the format of {@link
+ * AssignmentDecisionText}.
+ */
 @Entity
 @Table(name = "kafka_settled")
 class AssignmentDecisionRow {

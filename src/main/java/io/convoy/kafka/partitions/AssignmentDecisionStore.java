@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.UUID;
 
-/** Keeps in PostgreSQL what was settled; each call is a transaction of its own. */
+/** Stores the assignment decision of each run in PostgreSQL. Each call runs in its own transaction. */
 @ApplicationScoped
 class AssignmentDecisionStore implements PanacheRepositoryBase<AssignmentDecisionRow, UUID>, AssignmentDecisions {
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** An assignment as text: one partition a line, {@code topic partition broker,broker}. */
+/** Formats and parses an assignment as text, with one line {@code topic partition broker,broker} for each partition. */
 final class AssignmentDecisionText {
 
     private AssignmentDecisionText() {}

@@ -3,10 +3,13 @@ package io.convoy.kafka.partitions;
 import io.convoy.base.RunId;
 import io.convoy.kafka.placement.AssignmentDecision;
 
-/** Where each partition of a run comes from and goes to: decided once, kept for whoever goes on, and for the way back. */
+/**
+ * Stores the original and the target replicas of each partition of a run. The decision is made once, so that another
+ * instance can continue the run and a rollback can reverse it.
+ */
 public interface AssignmentDecisions {
 
-    /** What was kept for a run; {@link AssignmentDecision#NOTHING} where nothing was. */
+    /** Returns the stored decision of a run, or {@link AssignmentDecision#NONE} if there is none. */
     AssignmentDecision of(RunId run);
 
     void keep(RunId run, AssignmentDecision settled);

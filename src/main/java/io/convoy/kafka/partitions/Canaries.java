@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Convoy's own producers, one for each cluster that moves and names a topic for it; begun when first asked. */
+/**
+ * Manages Convoy's canary producers: one for each migrating cluster that names a canary topic. A canary starts when its
+ * latency is first read.
+ */
 @Singleton
 @Typed(Canaries.class)
 public final class Canaries implements ProducerLatency {
@@ -29,7 +32,8 @@ public final class Canaries implements ProducerLatency {
         living.values().removeIf(Canary::isOver);
         Optional<String> topic = cluster.target().flatMap(target -> target.canaryTopic());
         if (topic.isPresent() && !view.hasTopic(topic.get())) {
-            // A producer that asks for a topic makes it, where brokers do that for producers.
+            // Stop the canary, because its metadata requests would create the topic on brokers that create topics
+            // automatically.
             rest(cluster);
             return Felt.silent("there is no topic " + topic.get());
         }

@@ -19,8 +19,9 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jboss.logging.Logger;
 
 /**
- * A producer that writes to every partition of a topic all the time, one record after the other, and knows how long it waited.
- * It ends by itself when nobody asks any more, and when it is not let in: who comes next reads its secrets anew.
+ * A producer that continuously writes to every partition of a topic, one record at a time per partition, and measures
+ * how long it waits for acknowledgements. It stops when its latency is no longer read, and when its login is rejected;
+ * its replacement reads the secrets again.
  */
 final class Canary implements AutoCloseable {
 
@@ -28,7 +29,7 @@ final class Canary implements AutoCloseable {
     private static final Duration EVERY = Duration.ofMillis(50);
     private static final long NEVER = 0;
     private static final Duration UNASKED = Duration.ofMinutes(1);
-    /** A login that was refused is tried again this much later: some count them. */
+    /** The delay before a rejected login is retried, because some systems count failed logins. */
     private static final Duration REFUSED = Duration.ofSeconds(15);
 
     private static final byte[] RECORD = {};
@@ -39,7 +40,10 @@ final class Canary implements AutoCloseable {
     private final Map<Integer, Long> waitingSinceNanos = new ConcurrentHashMap<>();
     private final AtomicLong longestNanos = new AtomicLong();
     private final AtomicLong askedAtNanos = new AtomicLong(System.nanoTime());
-    /** What is written there first waits for connections to be made, too. */
+    /**
+     * The partitions that have acknowledged a record. The first write to a partition is not measured, because it
+     * includes the connection setup.
+     */
     private final Set<Integer> heard = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong refusedAtNanos = new AtomicLong(NEVER);
@@ -51,7 +55,7 @@ final class Canary implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::sing, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** How and where it writes. */
+    /** The cluster and the topic to which a canary writes. */
     record Perch(KafkaConnection way, String topic) {}
 
     private static Thread thread(Runnable work) {
@@ -64,7 +68,7 @@ final class Canary implements AutoCloseable {
         return perch;
     }
 
-    /** Whether it has ended, and another one may begin. */
+    /** Returns whether this canary has stopped and a new one may be started. */
     boolean isOver() {
         return thread.isShutdown() && (!isRefused() || isLater(refusedAtNanos.get(), REFUSED));
     }
@@ -77,7 +81,10 @@ final class Canary implements AutoCloseable {
         return System.nanoTime() - sinceNanos > span.toNanos();
     }
 
-    /** Nothing before a record was acknowledged: a topic that cannot be written to says nothing about a move. */
+    /**
+     * Returns the longest wait since the previous call. There is no measurement until a record has been acknowledged,
+     * because an unwritable topic reveals nothing about the reassignment.
+     */
     ProducerLatency.Felt felt() {
         long now = System.nanoTime();
         askedAtNanos.set(now);
@@ -126,7 +133,10 @@ final class Canary implements AutoCloseable {
         failure.ifPresentOrElse(thrown -> failed(partition, thrown), () -> heard.add(partition));
     }
 
-    /** Who waited in vain has waited; who was sent away at once must not be taken for one who did not wait. */
+    /**
+     * Records a failed write. A retriable failure counts as a wait. After any other failure the partition is no longer
+     * measured, so that an immediate rejection is not mistaken for low latency.
+     */
     private void failed(int partition, Exception thrown) {
         failed(thrown);
         if (!(thrown instanceof RetriableException)) {

@@ -5,26 +5,30 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How fast replicas are copied, learned from what was left at an earlier moment. Pure.
+ * Estimates the speed of replica copying from the bytes that remained at an earlier time.
  *
- * @param left bytes that were still to be copied then
+ * @param since the start of the measurement window
+ * @param left the bytes that remained to be copied at that time
  */
 record CopySpeed(Instant since, long left) {
 
-    /** Less says nothing: the first partitions are the largest. */
+    /** A shorter measurement is not representative, because the largest partitions are copied first. */
     private static final Duration ENOUGH = Duration.ofMinutes(2);
 
-    /** Clients and neighbours change during the day, and the speed with them. */
+    /**
+     * The speed varies during the day with the load of clients and of other tenants, so older measurements are
+     * discarded.
+     */
     private static final Duration TOO_LONG = Duration.ofHours(1);
 
-    /** From here on, where the old moment lies too far back. */
+    /** Starts a new measurement window if the current one is too old or the remaining bytes have grown. */
     CopySpeed renewed(Instant now, long leftNow) {
         return Duration.between(since, now).compareTo(TOO_LONG) > 0 || leftNow > left
                 ? new CopySpeed(now, leftNow)
                 : this;
     }
 
-    /** How long the rest takes at this speed; empty where it is not known yet. */
+    /** Estimates the time needed to copy the remaining bytes; empty if the speed is not known yet. */
     Optional<Duration> rest(Instant now, long leftNow) {
         Duration passed = Duration.between(since, now);
         long copied = left - leftNow;

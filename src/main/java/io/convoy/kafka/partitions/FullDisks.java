@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Disks of the destination on which so little is left that a copy could fill them: a broker with a full disk stops. */
+/** Detects destination disks with so little free space that a copy could fill them. A broker with a full disk stops. */
 record FullDisks(MovePartitions step, KafkaView view) {
 
-    /** What is said of them; the copies that fill them are cancelled, which takes no replica away. */
+    /**
+     * Cancels the reassignments that copy to brokers with a full disk, and returns a blocker that names the disks.
+     * Cancelling removes no existing replica.
+     */
     List<Objection> relieve(LiveCluster live) {
         List<Disk> full = full();
         if (full.isEmpty()) {
@@ -32,7 +35,7 @@ record FullDisks(MovePartitions step, KafkaView view) {
                 "Give them larger disks, or shorten the retention. Convoy continues automatically"));
     }
 
-    /** Whether this would copy anything to them. */
+    /** Returns whether these operations would copy a replica to a broker with a full disk. */
     boolean wouldGet(List<ReassignmentOperation> next) {
         return next.stream()
                 .map(operation -> operation.match(

@@ -9,7 +9,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What Convoy's canary feels, and what the brokers' JMX says of all other producers, of which there is a sample each minute. */
+/**
+ * Reports producer latency from two sources: Convoy's canary, and the brokers' JMX metrics for all other producers,
+ * which are sampled once a minute.
+ */
 @Singleton
 final class MeasuredProducers implements ProducerLatency {
 
@@ -36,7 +39,10 @@ final class MeasuredProducers implements ProducerLatency {
                 .orElse(false);
     }
 
-    /** A cluster that was as slow before is not helped by a slower move. */
+    /**
+     * Returns whether a recent p99 latency exceeds the tolerated wait and is more than twice the first sample's.
+     * Slowing the migration does not help a cluster that was already this slow.
+     */
     static boolean hasRisen(Sample first, Sample latest, Instant now) {
         Duration p99 = latest.latency().p99();
         return latest.at().plus(STALE).isAfter(now)

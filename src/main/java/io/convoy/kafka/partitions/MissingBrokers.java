@@ -20,13 +20,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Since when brokers of a move have not been alive, as far as this Convoy has seen it; another one that takes over counts anew.
+ * Tracks, in memory, since when the brokers of a migration have been down. An instance that takes over a run starts
+ * counting again.
  *
- * @param forGood after which time the move goes on without them
+ * @param gracePeriod the time after which the migration continues without a missing broker
  */
 record MissingBrokers(Duration forGood, Map<RunId, Map<BrokerId, Instant>> since) {
 
-    /** A broker that comes back after a crash may check its logs for minutes, and what was copied anew meanwhile was copied in vain. */
+    /**
+     * A broker may spend minutes recovering its logs after a crash. Copying its replicas elsewhere during that time
+     * would be wasted.
+     */
     private static final Duration USUALLY = Duration.ofMinutes(15);
 
     MissingBrokers() {
@@ -37,7 +41,7 @@ record MissingBrokers(Duration forGood, Map<RunId, Map<BrokerId, Instant>> since
         this(forGood, new ConcurrentHashMap<>());
     }
 
-    /** What is known after this look. */
+    /** Records which of the step's brokers are down in this snapshot, and returns their status. */
     Missing look(RunId run, MovePartitions step, KafkaView view, Instant now) {
         Map<BrokerId, Instant> before = since.getOrDefault(run, Map.of());
         Map<BrokerId, Instant> after = new HashMap<>();
@@ -61,10 +65,10 @@ record MissingBrokers(Duration forGood, Map<RunId, Map<BrokerId, Instant>> since
     }
 
     /**
-     * Brokers that are not alive.
+     * The brokers of a migration that are down.
      *
-     * @param since when they have been missed
-     * @param idle those that nobody misses, for they hold nothing and are to get nothing
+     * @param missingSince the time at which each needed broker was first seen to be down
+     * @param idleBrokers the brokers that are down but not needed, because they hold no replica and will receive none
      */
     record Missing(Map<BrokerId, Instant> since, Set<BrokerId> idle, Duration forGood, Instant now) {
 
@@ -72,29 +76,29 @@ record MissingBrokers(Duration forGood, Map<RunId, Map<BrokerId, Instant>> since
             since = new TreeMap<>(since);
         }
 
-        /** The same where nobody waits for these, because they were stopped on purpose. */
+        /** Returns a status in which these brokers count as lost at once, because they were stopped on purpose. */
         Missing givingUp(Collection<Integer> stopped) {
             Map<BrokerId, Instant> longer = new HashMap<>(since);
             stopped.forEach(id -> longer.replace(new BrokerId(id), now.minus(forGood)));
             return new Missing(longer, idle, forGood, now);
         }
 
-        /** All with whom the move does not reckon. */
+        /** Returns the lost and the idle brokers, which the reassignment leaves out. */
         Set<BrokerId> absent() {
             return Stream.concat(lost().stream(), idle.stream()).collect(Collectors.toSet());
         }
 
-        /** Without whom the move goes on, although they held something or were to. */
+        /** Returns the needed brokers whose grace period has expired. The migration continues without them. */
         Set<BrokerId> lost() {
             return since.keySet().stream().filter(this::isLost).collect(Collectors.toSet());
         }
 
-        /** Who may come back. */
+        /** Returns the needed brokers that are still within their grace period. */
         Set<BrokerId> awaited() {
             return since.keySet().stream().filter(broker -> !isLost(broker)).collect(Collectors.toSet());
         }
 
-        /** Evidence says who was left out. */
+        /** Adds the excluded brokers to the evidence of a completed step. */
         Outcome told(Outcome outcome) {
             if (!(outcome instanceof Outcome.Done done) || absent().isEmpty()) {
                 return outcome;

@@ -4,11 +4,12 @@ import io.convoy.kafka.throttle.CopyPulse;
 import java.util.Optional;
 
 /**
- * What is remembered while partitions move; where they are to go is settled elsewhere, before anything is done.
+ * The step memory of a partition reassignment. The target assignment is stored separately, in {@link
+ * AssignmentDecisions}, before any partition moves.
  *
- * @param pace empty before the first look
- * @param pulse empty where no throttled copy goes on
- * @param speed empty before anything moved
+ * @param concurrency the current concurrency limit; empty before the first poll
+ * @param lagSample the latest sample of replica lag; empty if no throttled copy is running
+ * @param speed the measured copy speed; empty before any partition has moved
  */
 record MoveMemory(Optional<MovePace> pace, Optional<CopyPulse> pulse, Optional<CopySpeed> speed) {
 

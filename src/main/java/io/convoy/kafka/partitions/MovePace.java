@@ -8,19 +8,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How many partitions a broker copies at a time, by what is felt while they move. Pure.
+ * Adapts the number of partitions that a broker copies at a time to the observed producer latency.
  *
  * <ol>
- *   <li>Begins with the plan's number.
- *   <li>Halves it, to one at least, when a producer had to wait for longer than half a second, or when the cluster is
- *       strained. What is felt in the ten seconds after that has the same cause.
- *   <li>After a calm minute allows one more: up to the plan's number, or four times as many where producers tell how they are.
+ * <li>It starts with the planned number.
+ * <li>It halves the number, to a minimum of one, when a producer waited longer than half a second or the cluster is
+ * strained. It does not halve again for ten seconds, because further delays have the same cause.
+ * <li>After a minute without delays it adds one, up to the planned number, or up to four times that number if a canary
+ * measures the latency.
  * </ol>
  *
- * @param copies that a broker sends, and receives, at a time
- * @param changed when that was last decided, or doubted
- * @param fewest of the whole step
- * @param longest that a producer has waited in the whole step; empty where none tells
+ * @param copies the number of partitions that a broker sends, and receives, at a time
+ * @param changedAt the time of the last change, or of the last delay that could not lower the number further
+ * @param minCopies the lowest number during the step
+ * @param maxWait the longest producer wait during the step; empty if no canary measures it
  */
 public record MovePace(int copies, Instant changed, int fewest, Optional<Duration> longest) {
 
@@ -35,10 +36,10 @@ public record MovePace(int copies, Instant changed, int fewest, Optional<Duratio
     }
 
     /**
-     * After another look.
+     * Returns the concurrency after another poll.
      *
-     * @param stall that producers have felt since the last one
-     * @param isStrained whether replicas lag that nobody moves, or the brokers tell of slow requests
+     * @param stall the longest producer wait since the previous poll
+     * @param isStrained whether replicas that are not being moved lag, or the brokers report slow requests
      */
     MovePace felt(Optional<Duration> stall, boolean isStrained, int planned, Instant now) {
         Optional<Duration> most = stall.flatMap(waited ->
@@ -56,7 +57,10 @@ public record MovePace(int copies, Instant changed, int fewest, Optional<Duratio
                 : new MovePace(copies, changed, fewest, most);
     }
 
-    /** Leaders change one at a time on each broker, and faster only where more is borne than was planned. */
+    /**
+     * Returns the limits for copies and leader elections. Each broker changes one leader at a time, and more only if
+     * the concurrency is at least twice the planned one.
+     */
     Limits limits(int planned) {
         return new Limits(copies, Math.max(1, copies / planned));
     }

@@ -39,9 +39,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Moves partitions, as many at a time as {@link MovePace} says. A look at the whole cluster plans anew from what it sees and from
- * what was settled at first, so that it finds out by itself how far somebody came who died; between two of them
- * {@link WatchedMove} knows what goes on.
+ * Moves partitions, with the concurrency that {@link ReassignmentConcurrency} allows. A full scan of the cluster plans
+ * again from the current state and the stored assignment decision, so the step resumes correctly after a crash. Between
+ * full scans, {@link TrackedReassignment} reads only the moving topics.
  */
 @Singleton
 public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMemory> {
@@ -54,7 +54,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
     private final Admissions admissions = new Admissions();
     private final Map<RunId, WatchedMove> watched = new ConcurrentHashMap<>();
 
-    /** Of looks at late partitions: a throttle is adapted by what the look before has seen. */
+    /**
+     * The in-memory step memory of {@link #moveLatePartitions}, by run. It is needed because the throttle is adapted
+     * from the previous poll's sample.
+     */
     private final Map<RunId, MoveMemory> late = new ConcurrentHashMap<>();
 
     @Inject
@@ -91,7 +94,11 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         return advance(step, context, memory, List.of());
     }
 
-    /** @param retiring brokers that have been emptied before, and may have been stopped since */
+    /**
+     * Runs one poll of the reassignment.
+     *
+     * @param retiringBrokers the brokers that were emptied earlier and may have been stopped since
+     */
     private Outcome advance(
             MovePartitions step, StepContext context, StepMemory<MoveMemory> memory, List<Integer> retiring) {
         LiveCluster live = links.to(context.cluster());
@@ -117,14 +124,18 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         return outcome;
     }
 
-    /** Whether a run has moved any: its cluster goes on, whoever leaves it. */
+    /**
+     * Returns whether the run has begun to move partitions. If so, old and new brokers form one cluster that outlives
+     * the retirement of either group.
+     */
     public boolean hasMoved(RunId run) {
         return !decisions.of(run).equals(AssignmentDecision.NOTHING);
     }
 
     /**
-     * One look at partitions that came to brokers after these had been emptied. These are admitted too: after 4.3.1 Kafka refuses to
-     * add a replica where another one is on a cordoned broker.
+     * Runs one poll that moves partitions that were placed on brokers after those had been emptied. These brokers are
+     * uncordoned too, because Kafka after 4.3.1 refuses to add a replica to a partition that has one on a cordoned
+     * broker.
      */
     public Outcome drain(MovePartitions step, StepContext context) {
         StepMemory<MoveMemory> memory =
@@ -138,7 +149,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         return outcome;
     }
 
-    /** Looks, and adds what producers feel meanwhile. */
+    /** Adapts the concurrency to the producers' latency, runs the action, and adds the latency to its outcome. */
     private Outcome told(
             MovePartitions step,
             StepContext context,
@@ -169,7 +180,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
             return round.stopped(ill);
         }
         List<Objection> full = new FullDisks(round.step(), round.view()).relieve(round.live());
-        // On the way back they may have been as full before: what copies nothing to them goes on.
+        // In a rollback the disks may have been this full before the migration, so operations that copy nothing to them
+        // continue.
         if (!full.isEmpty() && context.direction() != RunState.Direction.BACK) {
             return round.blocked(full);
         }
@@ -196,7 +208,11 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
                 : goOn(new WatchedMove(round.step(), request, plan, round.view(), took), round, full);
     }
 
-    /** @param full what is said of full disks, to which nothing may be copied */
+    /**
+     * Starts the next operations, unless they would copy to a full disk.
+     *
+     * @param fullDiskBlockers the blockers that describe full disks; empty if there are none
+     */
     private Outcome goOn(WatchedMove move, ReassignmentRound round, List<Objection> full) {
         List<ReassignmentOperation> next =
                 move.next(round.memory(), round.context().now());
@@ -208,7 +224,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
                 .goOn(next, move.progress(round.memory(), round.context().now()));
     }
 
-    /** Written down before anything is done: who comes next must not settle on something else. */
+    /**
+     * Stores the decision before any partition moves, so that an instance that takes over does not choose different
+     * targets.
+     */
     private void record(AssignmentDecision settled, Direction direction, StepContext context) {
         if (!settled.equals(direction.settled())) {
             decisions.keep(context.run(), direction.stored(settled));
@@ -250,7 +269,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         return brokers.stream().filter(id -> !lost.contains(new BrokerId(id))).toList();
     }
 
-    /** What was settled, seen from a step that goes there or from one that goes back. */
+    /**
+     * The stored assignment decision in the direction of the current step: reversed for a step that moves partitions
+     * back.
+     */
     private record Direction(AssignmentDecision settled, boolean back) {
 
         static Direction of(MovePartitions step, AssignmentDecision stored) {

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * How far partitions have come, for people.
+ * Builds the progress of a reassignment that is shown to operators.
  *
- * @param partitions of the whole cluster
- * @param bytes of all their replicas
- * @param parts what each new broker held at the last look at everything
+ * @param partitions the number of partitions in the cluster
+ * @param bytes the size of all their replicas
+ * @param parts the replica count of each new broker at the last full scan
  */
 record MovingProgress(int partitions, long bytes, List<Progress.Part> parts) {
 
@@ -54,7 +54,10 @@ record MovingProgress(int partitions, long bytes, List<Progress.Part> parts) {
         return Progress.of(detail + left + ends, (arrived + Math.max(0, copied)) / 2, parts);
     }
 
-    /** The estimate covers only the copying. Elections take time too, also when no byte is left. */
+    /**
+     * Describes the estimated copy time. The estimate excludes leader elections, which take time even when no bytes
+     * remain.
+     */
     static String estimate(long bytesLeft, Optional<Duration> rest) {
         return rest.filter(time -> bytesLeft > 0 && time.toSeconds() > 0)
                 .map(time -> ", about " + DurationWords.of(time) + " of copying")

@@ -10,15 +10,18 @@ import io.convoy.plan.model.KafkaStep.MovePartitions;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Has Kafka place what is created from now on where everything goes: off the brokers that have been emptied, or back on them. */
+/**
+ * Cordons and uncordons brokers, so that Kafka places new partitions on the destination of a reassignment and not on
+ * the emptied brokers.
+ */
 record NewPartitions(MovePartitions step, LiveCluster live, KafkaView view) {
 
-    /** Before anything moves to brokers that an earlier step has emptied. */
+    /** Uncordons brokers. This must happen before partitions move to brokers that an earlier step has emptied. */
     void admit(List<BrokerId> brokers) {
         live.through(Cordon::new).lift(brokers);
     }
 
-    /** When nothing is left on the others. */
+    /** Cordons the live source brokers once they are empty, and adds that to the evidence. */
     Outcome.Done keepOff(Outcome.Done done) {
         List<BrokerId> cordoned = live.through(Cordon::new).put(alive(step.source()));
         if (cordoned.isEmpty()) {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds to what came of a look what producers have felt.
+ * Adds the measured producer latency and the current concurrency to the outcome of a poll.
  *
- * @param planned how many partitions the plan has a broker copy at a time
- * @param silence why no producer tells who should
+ * @param plannedCopies the number of partitions that the plan lets a broker copy at a time
+ * @param canaryFailure the reason why a configured canary has no measurement
  */
 record PaceReport(int planned, MovePace pace, Optional<String> silence) {
 

@@ -6,29 +6,30 @@ import io.convoy.kafka.model.KafkaView;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What producers feel while partitions move. */
+/** Measures the latency that producers experience while partitions move. */
 public interface ProducerLatency {
 
-    /** Since this was last asked. */
+    /** Returns the longest producer wait since the previous call. */
     Felt felt(Cluster cluster, KafkaView view);
 
-    /** Whether the brokers themselves say that producers wait much longer than when the run began. */
+    /** Returns whether the brokers' metrics show that producers wait much longer than when the run began. */
     default boolean hasRisen(StepContext context) {
         return false;
     }
 
-    /** Nobody asks any more; who produced only to tell ends. */
+    /** Stops the cluster's canary producer. */
     void rest(Cluster cluster);
 
     /**
-     * What there is to tell.
+     * The result of one latency measurement.
      *
-     * @param longestStall that a record waited for its acknowledgement, those that wait still included; empty where nobody tells
-     * @param silence why nobody tells who should
+     * @param maxWait the longest time that a record waited for its acknowledgement, including records that are still
+     *     waiting; empty if there is no measurement
+     * @param failure the reason why a configured canary has no measurement
      */
     record Felt(Optional<Duration> longestStall, Optional<String> silence) {
 
-        /** Where nobody was asked to tell. */
+        /** The reading for a cluster without a canary. */
         static final Felt NOTHING = new Felt(Optional.empty(), Optional.empty());
 
         public static Felt silent(String why) {

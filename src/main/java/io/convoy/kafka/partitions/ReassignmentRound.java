@@ -29,7 +29,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One look at partitions that move: begins what is next, watches what is under way, and waits where nothing may begin. */
+/**
+ * One poll of a partition reassignment: starts the next operations, adjusts the throttle of running copies, and waits
+ * if nothing may start.
+ */
 record ReassignmentRound(
         MovePartitions step,
         StepContext context,
@@ -38,10 +41,10 @@ record ReassignmentRound(
         Throttling throttling,
         StepMemory<MoveMemory> memory) {
 
-    /** A copy of a few partitions is often done in less than a second. */
+    /** The interval is short because copying a few partitions often takes less than a second. */
     private static final Duration IN_A_MOMENT = Duration.ofMillis(400);
 
-    /** Between elections producers get a second to find their new leaders. */
+    /** Producers get one second between elections to find their new leaders. */
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private static final Duration LATER = Duration.ofSeconds(10);
@@ -50,7 +53,7 @@ record ReassignmentRound(
         return new ReassignmentRound(step, context, live, other, throttling, memory);
     }
 
-    /** Nothing is begun for the sake of these partitions; what is under way goes on by itself. */
+    /** Starts no operation while these partitions are below {@code min.insync.replicas}. Running copies continue. */
     Outcome stopped(List<PartitionId> underMinInSync) {
         return watched(
                 Progress.unmeasured("waits to move further partitions until those below min.insync.replicas have"
@@ -58,7 +61,7 @@ record ReassignmentRound(
                 SOON);
     }
 
-    /** Nothing is begun while a broker may come back with what it holds. */
+    /** Starts no operation while a missing broker may still return with its replicas. */
     Outcome awaiting(Missing missing) {
         return watched(
                 Progress.unmeasured("waits to move further partitions for brokers that are down: "
@@ -81,7 +84,10 @@ record ReassignmentRound(
         return outcome instanceof Outcome.Done done ? withLogDirectories(done) : outcome;
     }
 
-    /** The metadata shows no replica of a topic that an ACL hides, so "0 replicas" needs the log directories too. */
+    /**
+     * Checks the source brokers' log directories before completing. The metadata omits topics that an ACL hides, so it
+     * cannot prove that a broker is empty.
+     */
     private Outcome withLogDirectories(Outcome.Done done) {
         TopicVisibility visibility = live.through(AclReader::new).readVisibility(step.source(), Set.of());
         return StepObjections.raise(
@@ -95,7 +101,7 @@ record ReassignmentRound(
                                 .toList()));
     }
 
-    /** Asks for all of this. */
+    /** Submits the operations to the cluster, adjusts the throttle and returns a waiting outcome. */
     Outcome goOn(List<ReassignmentOperation> next, Progress progress) {
         boolean elects = false;
         Optional<String> hindrance = Optional.empty();
@@ -117,7 +123,10 @@ record ReassignmentRound(
         return Optional.empty();
     }
 
-    /** Only copies over the link are throttled; those inside the destination, which come later, are in no list. */
+    /**
+     * Sets the throttle and starts the copies. Returns the reason if they cannot start yet. Only copies between source
+     * and destination are throttled; the later copies within the destination are in no throttle list.
+     */
     private Optional<String> begin(ReassignmentOperation.Add add) {
         ThrottleLists lists = ThrottleLists.of(add.replicas(), view.partitions());
         Optional<Long> rate = step.throttleBytesPerSecond().filter(ignored -> !lists.isEmpty());

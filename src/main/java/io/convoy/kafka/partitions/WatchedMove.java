@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A move that is under way, and its cluster as it was seen last. A look costs what it learns: the whole cluster is looked at again
- * after twenty times as long as that took, which in a small one is every time; in between only what moves is.
+ * A running reassignment, with the last known state of its cluster. Between full scans, a poll reads only the moving
+ * topics. The next full scan is due after twenty times the duration of the last, so full scans take at most 5 % of the
+ * time; a small cluster is scanned at every poll.
  */
 final class WatchedMove {
 
@@ -38,12 +39,19 @@ final class WatchedMove {
     private final long wholeAgainAtNanos;
     private final Map<String, List<PartitionState>> byTopic = new HashMap<>();
 
-    /** Topics that set the pace without moving: the canary's, and one that lagged. */
+    /**
+     * The topics that affect the concurrency even when they do not move: the canary topic, and one topic that had a
+     * lagging replica.
+     */
     private final Set<String> alwaysShown = new HashSet<>();
 
     private final KafkaView view;
 
-    /** @param took the look at the whole cluster, and the planning */
+    /**
+     * Starts tracking a plan.
+     *
+     * @param fullScanTime the time that the full scan and the planning took
+     */
     WatchedMove(
             MovePartitions step, ReassignmentRequest request, ReassignmentPlan plan, KafkaView view, Duration took) {
         this.step = step;
@@ -57,13 +65,13 @@ final class WatchedMove {
         this.wholeAgainAtNanos = System.nanoTime() + REST * took.toNanos();
     }
 
-    /** What is to be asked of the cluster now, at the pace that is remembered. */
+    /** Returns the operations to start now, within the concurrency limit in the step memory. */
     List<ReassignmentOperation> next(StepMemory<MoveMemory> memory, Instant now) {
         MovePace pace = memory.known().flatMap(MoveMemory::pace).orElseGet(() -> MovePace.first(step.batch(), now));
         return moves.next(pace.limits(step.batch()));
     }
 
-    /** How far it has come; what is remembered of the speed is kept up to date. */
+    /** Returns the progress, and updates the copy speed in the step memory. */
     Progress progress(StepMemory<MoveMemory> memory, Instant now) {
         MoveMemory known = memory.known().orElse(MoveMemory.NOTHING);
         CopySpeed speed =
@@ -72,7 +80,10 @@ final class WatchedMove {
         return progress.after(moves, speed.rest(now, moves.left()));
     }
 
-    /** With the topics that move now, or have just been told to. */
+    /**
+     * Returns a snapshot that contains only the moving topics, including those just started, and the always included
+     * topics.
+     */
     KafkaView view() {
         List<PartitionState> shown = Stream.concat(
                         alwaysShown.stream(), moves.begun().stream().map(PartitionId::topic))
@@ -88,7 +99,10 @@ final class WatchedMove {
                 .collect(Collectors.groupingBy(partition -> partition.id().topic())));
     }
 
-    /** Looks at what moves; false where the whole cluster is to be looked at, because it is time, or anything else has changed. */
+    /**
+     * Reads the moving topics again. Returns false if a full scan is needed: one is due, the plan is complete, or the
+     * step, the brokers or the partitions' health have changed.
+     */
     boolean isSeenAgain(MovePartitions wanted, LiveCluster live) {
         return wanted.equals(step)
                 && System.nanoTime() - wholeAgainAtNanos < 0
@@ -102,7 +116,7 @@ final class WatchedMove {
             KafkaView now = live.lookAgain(view(), topics);
             return now.brokers().equals(view.brokers()) && isSeenAgain(now, topics);
         } catch (UnreachableKafkaException e) {
-            // A topic that is gone, for example; whoever looks at everything finds out.
+            // For example, a topic was deleted. The full scan will find the cause.
             return false;
         }
     }

@@ -1,5 +1,6 @@
 /**
- * Moves partitions in a running cluster, at the pace that its producers bear. Its door is {@link MovePartitionsHandler}.
+ * Moves partitions in a running cluster, at a rate that keeps producer latency acceptable. The entry point is {@link
+ * MovePartitionsHandler}.
  */
 @NullMarked
 package io.convoy.kafka.partitions;

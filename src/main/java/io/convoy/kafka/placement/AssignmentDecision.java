@@ -8,26 +8,28 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What an earlier planning has decided, so that a later one goes on with it instead of deciding anew.
+ * The replica assignment chosen by an earlier planning pass, which later passes reuse instead of choosing again.
  *
- * @param from where each partition was before the move
- * @param to where it shall be after it
+ * @param from the replicas of each partition before the migration
+ * @param to the replicas of each partition after the migration
  */
 public record AssignmentDecision(Assignment from, Assignment to) {
 
     public static final AssignmentDecision NOTHING = new AssignmentDecision(Assignment.NONE, Assignment.NONE);
 
-    /** The same decision for the way back. */
+    /** Returns the decision for the rollback, with both assignments swapped. */
     public AssignmentDecision reversed() {
         return new AssignmentDecision(to, from);
     }
 
-    /** The same with nothing on these brokers: what is under way without them belongs to it too. */
+    /**
+     * Returns the decision without these brokers, so that reassignments that were started without them still match it.
+     */
     public AssignmentDecision without(Set<BrokerId> lost) {
         return lost.isEmpty() ? this : new AssignmentDecision(from.without(lost), to.without(lost));
     }
 
-    /** Whether a running reassignment of this partition is a part of this decision, on the way there or back. */
+    /** Returns whether the partition's running reassignment follows from this decision, in either direction. */
     public boolean explains(PartitionState partition) {
         Set<BrokerId> before = new HashSet<>(from.of(partition.id()).orElse(List.of()));
         Set<BrokerId> after = new HashSet<>(to.of(partition.id()).orElse(List.of()));

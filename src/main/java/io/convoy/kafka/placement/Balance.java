@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How evenly a target loads the brokers of the destination.
+ * Describes how evenly a target placement loads the destination brokers.
  *
- * @param partialRacks what cannot be even because racks have different numbers of brokers, with its figure
+ * @param rackImbalance a description of the imbalance caused by racks with different numbers of brokers; empty if it is
+ *     small
  */
 public record Balance(
         List<Load> loads, Deviation bytes, Deviation replicas, Deviation leaders, Optional<String> partialRacks) {
@@ -17,6 +18,6 @@ public record Balance(
         loads = List.copyOf(loads);
     }
 
-    /** What one broker will hold. */
+    /** The data, replicas and leaders that one broker will hold. */
     public record Load(BrokerId broker, ByteSize bytes, int replicas, int leaders) {}
 }

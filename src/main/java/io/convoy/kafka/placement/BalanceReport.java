@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Sums up how even a finished placement is, and says of what is not even why it is not. */
+/** Calculates how even a finished placement is, and explains each significant deviation. */
 final class BalanceReport {
 
     private static final double WORTH_TELLING = 1.2;
@@ -25,7 +25,12 @@ final class BalanceReport {
         Arrays.stream(leaders).filter(leader -> leader >= 0).forEach(leader -> this.leaders[leader]++);
     }
 
-    /** @param leaders the number of each partition's leader, negative where it is not in the destination */
+    /**
+     * Calculates the balance of a placement.
+     *
+     * @param leaderByPartition the broker index of each partition's leader; negative if the leader is not in the
+     *     destination
+     */
     static Balance of(Placement placement, Shares shares, int[] leaders) {
         return new BalanceReport(placement, shares, leaders).balance();
     }
@@ -40,7 +45,7 @@ final class BalanceReport {
                 partialRacks());
     }
 
-    /** Of the broker that its rack loads most. */
+    /** Describes the broker whose share is raised most by the small size of its rack; empty if the effect is small. */
     private Optional<String> partialRacks() {
         int broker = worst(this::timesItsShare);
         double times = timesItsShare(broker);
@@ -83,7 +88,7 @@ final class BalanceReport {
         return countOff(leaders[broker], shares.leaders(broker));
     }
 
-    // A share of 3.33 is best met by 3 or 4.
+    // A count within 1 of the share is no deviation: a share of 3.33 is best met by 3 or 4.
     private static double countOff(int count, double share) {
         double off = Math.abs(count - share);
         return off < 1 ? 0 : off / Math.max(1, share);
@@ -117,7 +122,7 @@ final class BalanceReport {
                         : "partition sizes, racks or existing replicas do not allow an even share");
     }
 
-    /** Whether nothing that it holds was chosen in this planning. */
+    /** Returns whether the broker holds replicas and none of them was placed in this planning pass. */
     private boolean isSettled(int broker) {
         return placement.movable(broker).isEmpty() && placement.replicas(broker) > 0;
     }

@@ -3,10 +3,10 @@ package io.convoy.kafka.placement;
 import java.util.Optional;
 
 /**
- * How far the broker that is farthest from its most even share is from it.
+ * The largest deviation of any broker from its even share.
  *
- * @param percent of the share; what only cannot be a fraction of a replica is none
- * @param why the reason, where it is above what is aimed at
+ * @param percent the deviation as a percentage of the share; rounding to whole replicas does not count
+ * @param explanation the cause of the deviation; present only above {@link #TARGET_PERCENT}
  */
 public record Deviation(double percent, Optional<String> why) {
 

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * The most even way to spread an amount over brokers within bounds, by filling them like connected vessels: every broker gets
- * the same level unless a bound of its own or of its rack holds it back. Amounts are treated as divisible, so no real placement
- * is better.
+ * Distributes an amount over brokers as evenly as their bounds allow, by water-filling: every broker is filled to the
+ * same level unless its own bound or its rack's bound prevents it. Amounts are treated as divisible, so no real
+ * placement is more even.
  *
- * @param weights how wide each broker's vessel is, at least 1
+ * @param weights the relative size of each broker, at least 1
  */
 record EvenSpread(Roster roster, List<Bound> brokers, List<Bound> racks, List<Double> weights) {
 
     private static final int HALVINGS = 80;
 
-    /** The least and the most that one may hold. */
+    /** The minimum and the maximum amount for one broker or rack. */
     record Bound(double least, double most) {
 
         static final Bound NONE = new Bound(0, Double.MAX_VALUE);
@@ -25,7 +25,7 @@ record EvenSpread(Roster roster, List<Bound> brokers, List<Bound> racks, List<Do
         }
     }
 
-    /** The share of each broker, by number. */
+    /** Returns each broker's share of the total, by broker index. */
     double[] of(double total) {
         double[] shares = new double[roster.size()];
         double level = level(total, this::allRacks);
@@ -71,12 +71,12 @@ record EvenSpread(Roster roster, List<Bound> brokers, List<Bound> racks, List<Do
         return high;
     }
 
-    /** Of brokers that are alike. */
+    /** Returns the weights for {@code count} brokers of equal size. */
     static List<Double> equalWeights(int count) {
         return java.util.Collections.nCopies(count, 1.0);
     }
 
-    /** As many unbounded ones. */
+    /** Returns a mutable list of {@code count} bounds that impose no limit. */
     static List<Bound> unbounded(int count) {
         return new ArrayList<>(java.util.Collections.nCopies(count, Bound.NONE));
     }

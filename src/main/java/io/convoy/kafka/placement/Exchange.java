@@ -1,11 +1,12 @@
 package io.convoy.kafka.placement;
 
 /**
- * A replica that goes from one broker to another, and perhaps one that comes back for it.
+ * A move of one replica between two brokers, optionally with another replica moving in the opposite direction. Brokers
+ * and partitions are given by index.
  *
- * @param partition the partition that goes
- * @param back the partition that comes back, or {@link #NOTHING}
- * @param gain by how much the placement becomes better
+ * @param partition the partition that moves from {@code from} to {@code to}
+ * @param returnedPartition the partition that moves the other way, or {@link #NO_PARTITION}
+ * @param gain the reduction of the imbalance
  */
 record Exchange(int from, int to, int partition, int back, double gain) {
 

@@ -4,11 +4,11 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the exchange that levels two brokers best: one that holds too much and one that holds too little. */
+/** Finds the replica swap that best balances an overloaded and an underloaded broker. */
 final class ExchangeSearch {
 
     private static final double LEAST_GAIN = 1e-12;
-    // Of a broker with thousands of replicas some hundred, evenly picked, have one of nearly every size.
+    // On a broker with thousands of replicas, an evenly spaced sample of this size covers nearly every partition size.
     private static final int MOST_TRIED = 150;
     private static final int NEIGHBOURS = 3;
 
@@ -25,7 +25,7 @@ final class ExchangeSearch {
         this.under = under;
     }
 
-    /** The best exchange that is better than none. */
+    /** Returns the swap with the highest gain; empty if no swap improves the balance. */
     static Optional<Exchange> best(Placement placement, ImbalanceScore fitness, int over, int under) {
         ExchangeSearch search = new ExchangeSearch(placement, fitness, over, under);
         search.run();
@@ -75,7 +75,10 @@ final class ExchangeSearch {
         }
     }
 
-    /** The first partition, from the largest down, that is not above this size. */
+    /**
+     * Returns the index of the largest partition that does not exceed this size. Partitions are ordered from largest to
+     * smallest.
+     */
     private int numberOfSize(double size) {
         int low = 0;
         int high = placement.partitions().size();

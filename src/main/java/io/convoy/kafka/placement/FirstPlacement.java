@@ -5,20 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Fills the open seats, largest partition first.
+ * Makes the initial placement by choosing a broker for each unassigned replica, largest partition first.
  *
  * <ol>
- *   <li>Only brokers in the racks that hold the fewest replicas of the partition come into question.
- *   <li>Of those the one that brings all brokers nearest to their even shares, where one that has more of the topic counts as a
- *       little fuller than it is.
- *   <li>One in the rack that stands for the replaced broker's rack, where it is nearly as good.
+ * <li>Only brokers in the racks with the fewest replicas of the partition are eligible.
+ * <li>The eligible broker that leaves the lowest imbalance wins. A broker that already holds replicas of the topic gets
+ * a small penalty.
+ * <li>A broker in the rack that is paired with the replaced broker's rack is preferred if it is nearly as good.
  * </ol>
  */
 final class FirstPlacement {
 
-    // So much fuller a broker in the paired rack may be; more would unbalance what the search must then repair.
+    // A broker in the paired rack may be fuller by this fraction of its share. More would create imbalance that the
+    // later search must repair.
     private static final double NEARLY = 0.01;
-    // For each replica of the same topic a broker counts as fuller by so much of its share.
+    // For each replica of the same topic, a broker counts as fuller by this fraction of its share.
     private static final double SAME_TOPIC = 0.005;
 
     private final Placement placement;
@@ -98,7 +99,7 @@ final class FirstPlacement {
         return chosen;
     }
 
-    /** The best broker so far. */
+    /** The lowest-cost broker found so far for one replica. */
     private final class Choice {
         private final int partition;
         private final long size;
@@ -128,7 +129,8 @@ final class FirstPlacement {
             return broker >= 0 && cost <= best.cost + NEARLY * fitness.weight(best.broker, size, 1);
         }
 
-        // Else brokers of equal load would always share the same partitions, and inherit all of each other's leaders.
+        // Breaks ties pseudo-randomly. Otherwise equally loaded brokers would always share the same partitions, and one
+        // would inherit all leaders of another that fails.
         private int scattered(int number) {
             int mixed = (partition * 31 + number) * 0x9E3779B9;
             return (mixed ^ (mixed >>> 15)) & Integer.MAX_VALUE;

@@ -13,13 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Chooses which replica of each partition leads, with as even counts as there can be.
+ * Chooses the leader of each partition so that the brokers' leader counts are as even as possible.
  *
  * <ol>
- *   <li>Each partition takes the one of its brokers that leads the fewest so far, of all topics and then of its own.
- *   <li>While a broker leads two more than another that it can reach by handing partitions on, from broker to broker, they are
- *       handed on. When no such chain is left, no other choice is more even.
- *   <li>{@link LeaderTraffic} evens out their bytes in and out.
+ * <li>Each partition takes the candidate that leads the fewest partitions so far; ties are broken by the count within
+ * the topic.
+ * <li>While a chain of leadership transfers leads from one broker to another with at least two fewer leaders, the
+ * transfers are made. When no such chain remains, the counts are optimal.
+ * <li>{@link LeaderTrafficBalancer} then evens out the leaders' incoming and outgoing bytes.
  * </ol>
  */
 final class LeaderChoice {
@@ -44,7 +45,7 @@ final class LeaderChoice {
         topics = new TopicSpread(placement.partitions(), placement.roster().size());
     }
 
-    /** The number of each partition's leader, or a negative one where it is not in the destination. */
+    /** Returns the broker index of each partition's leader; negative if the leader is not in the destination. */
     static int[] of(Placement placement, double[] written, double[] sent) {
         LeaderChoice choice = new LeaderChoice(placement);
         choice.takeFewest();
@@ -71,7 +72,10 @@ final class LeaderChoice {
         return wanted.keepsItsLeader() ? withoutLagging(placement, partition) : able;
     }
 
-    /** What is new copies from a leader that stays, so no byte more crosses the link when it leads then. */
+    /**
+     * Returns the partition's holders except lagging ones. A new replica copies from a leader that stays in the
+     * destination, so making it the leader causes no extra traffic between source and destination.
+     */
     private static int[] withoutLagging(Placement placement, int partition) {
         Set<Integer> lagging = Arrays.stream(placement
                         .roster()
@@ -84,7 +88,7 @@ final class LeaderChoice {
     }
 
     private void takeFewest() {
-        // Those without a choice first: the others can give way to them.
+        // Partitions with the fewest candidates go first, because the others can adapt to them.
         IntStream.range(0, leaders.length)
                 .boxed()
                 .sorted(Comparator.comparingInt(partition -> candidates[partition].length))
@@ -114,7 +118,10 @@ final class LeaderChoice {
         }
     }
 
-    /** Looks for the shortest chain from a broker to one that leads two fewer. */
+    /**
+     * Searches breadth-first for the shortest chain from a broker to one that leads at least two fewer partitions, and
+     * transfers the leaders along it.
+     */
     private boolean handOn(int first) {
         int[] through = new int[led.size()];
         Arrays.fill(through, NOBODY);
@@ -136,7 +143,8 @@ final class LeaderChoice {
                 }
             }
         }
-        // Whoever was reached and leads no more reaches nobody else, until something changes.
+        // A visited broker that leads no more partitions than the start cannot find a chain either, until a transfer is
+        // made.
         seen.stream()
                 .filter(broker -> led.get(broker).size() <= led.get(first).size())
                 .forEach(inVain::set);

@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Has all brokers get and send as many bytes as leaders. Two brokers exchange the lead of two partitions that both hold, so that each
- * leads as many as before; always the exchange that takes most off the squares of their distances from the average.
+ * Evens out the bytes that brokers receive and send as leaders. Two brokers swap the leadership of two partitions that
+ * both hold, so their leader counts stay the same. Each step makes the swap that most reduces the squared deviations
+ * from the average.
  */
 final class LeaderTraffic {
 
@@ -21,13 +22,15 @@ final class LeaderTraffic {
     private final TrafficLoad in;
     private final TrafficLoad out;
 
-    /** Of which partitions each broker holds a replica that may lead. */
+    /** For each broker, the partitions that it is eligible to lead, in ascending order of write rate. */
     private final List<List<Integer>> held;
 
     /**
-     * @param leaders is changed
-     * @param written bytes a second, by the number of the partition
-     * @param sent by its leader, likewise
+     * Creates the balancer.
+     *
+     * @param leaders the leader of each partition; modified in place
+     * @param bytesIn the bytes per second written to each partition, by partition index
+     * @param bytesOut the bytes per second that each partition's leader sends, by partition index
      */
     LeaderTraffic(int[][] candidates, int[] leaders, double[] written, double[] sent, int brokers) {
         this.candidates = candidates;
@@ -77,7 +80,10 @@ final class LeaderTraffic {
         return given >= 0;
     }
 
-    /** Some of what each other broker leads and this one could, from the quietest to the busiest. */
+    /**
+     * Returns, for each other broker, a sample of the partitions that it leads and that this broker could lead, from
+     * the quietest to the busiest.
+     */
     private List<List<Integer>> sharedWith(int broker) {
         List<List<Integer>> shared = lists(held.size());
         for (int partition : held.get(broker)) {

@@ -9,19 +9,19 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Improves a full placement until no exchange between two brokers makes it better.
+ * Improves a complete placement by local search, until no swap between two brokers reduces the imbalance.
  *
  * <ol>
- *   <li>Takes the broker that is farthest from its even share.
- *   <li>Tries the brokers that are farthest on the other side of theirs, and makes the first exchange that is a gain.
- *   <li>A broker that gains from nobody rests until it takes part in another's exchange, or until all others rest too.
+ * <li>It takes the broker that deviates most from its even share.
+ * <li>It tries the brokers that deviate most in the opposite direction, and makes the first swap that has a gain.
+ * <li>A broker without such a swap is skipped until it takes part in another broker's swap or the next pass begins.
  * </ol>
  *
- * <p>Every exchange lowers the sum of squares of {@link ImbalanceScore}, so it ends.
+ * <p>Every swap lowers the sum of squares of {@link ImbalanceScore}, so the search terminates.
  */
 final class LoadBalancing {
 
-    // A quarter of what is promised.
+    // A quarter of the 2 % deviation that the placement aims for.
     private static final double GOOD_ENOUGH = 0.005;
     private static final int MOST_PARTNERS = 16;
     private static final int STEPS_PER_BROKER = 60;
@@ -46,7 +46,7 @@ final class LoadBalancing {
         }
     }
 
-    /** Goes on until every broker is near its share or rests. */
+    /** Makes swaps until every broker is near its share or stuck. Returns the number of steps that remain. */
     private int round(int steps) {
         int left = steps;
         Optional<Integer> farthest = farthest();

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One partition, and what is known of its target before any broker is chosen.
+ * The placement requirements of one partition, before any broker is chosen.
  *
- * @param kept brokers that are certain to be in the target, in the target's order
- * @param replaced source brokers whose seats must be filled, in the order of preference
- * @param replicationFactor how many replicas the target has
- * @param settled whether an earlier plan has decided the whole target
+ * @param keptBrokers the brokers that are certain to be in the target, in the target's order
+ * @param replacedBrokers the source brokers whose replicas need a new broker, in order of preference
+ * @param replicationFactor the number of replicas in the target
+ * @param isDecided whether an earlier planning pass has decided the whole target
  */
 public record PartitionDemand(
         PartitionState state, List<BrokerId> kept, List<BrokerId> replaced, int replicationFactor, boolean settled) {
@@ -23,7 +23,7 @@ public record PartitionDemand(
         replaced = List.copyOf(replaced);
     }
 
-    /** Of all these partitions. */
+    /** Derives the requirements of each partition from its state and from the earlier decision. */
     public static List<PartitionDemand> of(
             List<PartitionState> partitions, AssignmentDecision settled, SourceAndDestination sides) {
         Set<BrokerId> destinations = sides.destinationIds();
@@ -45,7 +45,10 @@ public record PartitionDemand(
                         destinations));
     }
 
-    /** Whether somebody has given it other or more replicas inside the destination: moving late topics must not undo that. */
+    /**
+     * Returns whether an operator or a tool has given the partition different or additional replicas within the
+     * destination. Moving late topics must not undo that.
+     */
     private static boolean isPlacedAnew(Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
         List<BrokerId> assigned = replicas.assigned();
         return !replicas.isBeingReassigned()
@@ -69,29 +72,32 @@ public record PartitionDemand(
         return new PartitionDemand(state, kept, replaced, factor, false);
     }
 
-    /** How many brokers are still to be chosen. */
+    /** Returns the number of replicas for which a broker must still be chosen. */
     int open() {
         return replicationFactor - kept.size();
     }
 
-    /** Whether its replicas in the destination were there before anything was planned. */
+    /** Returns whether the partition had replicas in the destination before anything was planned. */
     boolean wasThere() {
         return !settled && !kept.isEmpty();
     }
 
-    /** Those that can lead without a copy over the link; where there are none, anyone of the target may be the first. */
+    /**
+     * Returns the kept brokers that are in sync and can therefore lead without a copy from the source. If there are
+     * none, any broker of the target may be the first leader.
+     */
     List<BrokerId> ableToLead() {
         return kept.stream().filter(state.replicas().inSync()::contains).toList();
     }
 
-    /** Those that are certain to be in the target and have yet to catch up. */
+    /** Returns the kept brokers that are not in sync yet. */
     List<BrokerId> lagging() {
         return kept.stream()
                 .filter(broker -> !state.replicas().inSync().contains(broker))
                 .toList();
     }
 
-    /** Whether the broker that leads now is certain to be in the target. */
+    /** Returns whether the current leader is certain to be in the target. */
     boolean keepsItsLeader() {
         return state.replicas().leader().filter(kept::contains).isPresent();
     }

@@ -9,7 +9,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Who holds what in the target while it is being searched. Partitions are numbered from the largest to the smallest. */
+/**
+ * The mutable replica placement on which the search works. Brokers and partitions are given by index, and partitions
+ * are ordered from largest to smallest.
+ */
 final class Placement {
 
     private final Roster roster;
@@ -20,7 +23,7 @@ final class Placement {
     private final long[] capacities;
     private final List<NavigableSet<Integer>> movable;
 
-    /** Begins with the replicas that are certain. */
+    /** Creates a placement that contains only the replicas on the kept brokers. */
     Placement(Roster roster, List<PartitionDemand> largestFirst) {
         this.roster = roster;
         partitions = List.copyOf(largestFirst);
@@ -66,7 +69,7 @@ final class Placement {
         return counts[broker];
     }
 
-    /** The partitions of which this broker holds a replica that was chosen here and so may be chosen otherwise. */
+    /** Returns the partitions whose replica on this broker was placed by this search and may therefore be moved. */
     NavigableSet<Integer> movable(int broker) {
         return movable.get(broker);
     }
@@ -88,7 +91,10 @@ final class Placement {
         return count;
     }
 
-    /** Whether it would be on as many racks as before. */
+    /**
+     * Returns whether the replica can move to a broker that does not hold the partition yet, without worsening its
+     * spread over the racks.
+     */
     boolean mayMove(int partition, int from, int to) {
         return !holds(partition, to)
                 && (roster.rackOf(from) == roster.rackOf(to)
@@ -118,7 +124,7 @@ final class Placement {
         movable.get(to).add(partition);
     }
 
-    /** The brokers of a partition by id, the leader first. */
+    /** Returns the broker ids of a partition's replicas, with the leader first. */
     List<BrokerId> target(int partition, int leader) {
         List<BrokerId> brokers = new ArrayList<>();
         brokers.add(roster.id(leader));

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which rack of the destination stands for which of the source: that of the same name, else the next that is free. */
+/**
+ * Pairs each source rack with a destination rack: the rack of the same name if there is one, otherwise the next
+ * unpaired rack.
+ */
 final class RackPairing {
 
     private final Map<BrokerId, Broker> brokers;
@@ -31,7 +34,7 @@ final class RackPairing {
                 .forEach(rack -> pairs.put(rack, roster.racks().indexOf(free.next())));
     }
 
-    /** The rack, by number, in which this source broker is best replaced. */
+    /** Returns the index of the destination rack that is paired with this source broker's rack. */
     Optional<Integer> of(BrokerId source) {
         return Optional.ofNullable(brokers.get(source))
                 .flatMap(Broker::rack)

@@ -1,6 +1,9 @@
 package io.convoy.kafka.placement;
 
-/** How many replicas of one partition a rack holds when they are spread as widely as the racks allow. */
+/**
+ * Computes the minimum and maximum number of a partition's replicas in each rack, if they are spread as widely as the
+ * racks allow.
+ */
 record RackSpread(Roster roster, int replicationFactor) {
 
     int least(int rack) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The destination's brokers, numbered from 0 for the search, and their racks; without racks all stand in one. */
+/**
+ * Numbers the destination's brokers and racks from 0 for the placement search. Brokers without a rack all count as one
+ * rack.
+ */
 final class Roster {
 
     private final List<Broker> brokers;
@@ -40,7 +43,7 @@ final class Roster {
         return brokers.get(number).id();
     }
 
-    /** The numbers of those that are in the destination. */
+    /** Returns the indexes of these brokers, skipping those that are not in the destination. */
     int[] numbers(List<BrokerId> ids) {
         return ids.stream().filter(numbers::containsKey).mapToInt(numbers::get).toArray();
     }

@@ -7,10 +7,16 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** What each broker of the destination would hold in the most even target there could be, by number. */
+/**
+ * The bytes, replicas and leaders that each destination broker would hold in a perfectly even placement, by broker
+ * index.
+ */
 final class Shares {
 
-    /** Capacities that differ by less are those of equal disks that hold different amounts of something else. */
+    /**
+     * Capacities within this ratio count as equal: they are probably equal disks that hold different amounts of other
+     * files.
+     */
     private static final double ALIKE = 1.1;
 
     private final double[] bytes;
@@ -41,14 +47,14 @@ final class Shares {
         return leaders[broker];
     }
 
-    /** What it would hold if any broker could hold any replica, whatever the racks. */
+    /** Returns the bytes that the broker would hold if racks did not constrain the placement. */
     double bytesWithoutRacks(int broker) {
         return total
                 * weights.get(broker)
                 / weights.stream().mapToDouble(weight -> weight).sum();
     }
 
-    /** Disks of different sizes are filled to the same part. */
+    /** Weights the brokers by capacity, so that disks of different sizes are filled to the same fraction. */
     private static List<Double> weights(Roster roster) {
         List<Long> capacities = IntStream.range(0, roster.size())
                 .mapToObj(roster::broker)

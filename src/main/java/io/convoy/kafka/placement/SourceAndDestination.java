@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The two groups of brokers of a cluster that is being moved.
+ * The source and destination brokers of a reassignment.
  *
- * @param sources those that shall be empty in the end
- * @param destinations those that shall hold everything
- * @param lost brokers of either side that are gone for good: nothing comes from them, and nothing goes there
- * @param fewerReplicas whether fewer replicas or racks than before will do where there are too few, and fuller disks: on the way
- *     back, to where everything was
+ * @param sources the brokers that are to be emptied
+ * @param destinations the brokers that are to hold all replicas
+ * @param lostBrokers the permanently lost brokers of either side; nothing is copied from or to them
+ * @param isRelaxed whether fewer replicas, fewer racks and fuller disks are acceptable if the destination is too small;
+ *     true in a rollback, which restores an earlier state
  */
 public record SourceAndDestination(
         List<Broker> sources, List<Broker> destinations, Set<BrokerId> lost, boolean fewerReplicas) {
 
-    /** Both groups as they are meant to be. */
+    /** Creates both groups without lost brokers and without relaxed requirements. */
     public SourceAndDestination(List<Broker> sources, List<Broker> destinations) {
         this(sources, destinations, Set.of(), false);
     }
@@ -42,7 +42,7 @@ public record SourceAndDestination(
         });
     }
 
-    /** The way back. */
+    /** Returns the groups for a rollback, with sources and destinations swapped. */
     public SourceAndDestination swapped() {
         return new SourceAndDestination(destinations, sources, lost, fewerReplicas);
     }
@@ -52,7 +52,10 @@ public record SourceAndDestination(
                 .collect(Collectors.toMap(Broker::id, Function.identity()));
     }
 
-    /** How many replicas a partition may have there that had so many. */
+    /**
+     * Returns a partition's replication factor in the destination. If the requirements are relaxed, it is capped at the
+     * number of brokers.
+     */
     int replicationFactor(int before) {
         return fewerReplicas ? Math.min(before, destinations.size()) : before;
     }

@@ -11,20 +11,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where everything shall be: chooses a broker of the destination for each replica that must move. What is there already or was
- * decided before stays, so every replica that moves is copied exactly once, whatever is chosen.
+ * The target replica assignment of a reassignment, with its balance. Replicas that are already in the destination or
+ * were decided earlier stay in place, so every moved replica is copied exactly once.
  *
- * @see FirstPlacement
- * @see LoadBalancing
- * @see TrafficBalancing
- * @see LeaderChoice
+ * @see GreedyPlacement
+ * @see ReplicaLoadBalancer
+ * @see ReplicaTrafficBalancer
+ * @see LeaderSelector
  */
 public record Target(Assignment assignment, Balance balance) {
 
     /**
-     * Where each replica is to be.
+     * Chooses a destination broker for each replica that must move, and a leader for each partition.
      *
-     * @param traffic what clients write and read, as far as it is known
+     * @param traffic the known client traffic
      */
     public static Target choose(List<PartitionDemand> partitions, SourceAndDestination sides, Traffic traffic) {
         Roster roster = new Roster(sides.destinations());

@@ -4,12 +4,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts how much of each topic every broker has, so that a busy topic is not gathered on a few. */
+/**
+ * Counts each topic's replicas or leaders on every broker, so that a busy topic is not concentrated on a few brokers.
+ */
 final class TopicSpread {
 
     private final int[][] byPartition;
 
-    /** Begins with nothing on any broker. */
+    /** Creates the counters, all at zero. */
     TopicSpread(List<PartitionDemand> partitions, int brokers) {
         Map<String, int[]> byTopic = new HashMap<>();
         byPartition = partitions.stream()
@@ -17,7 +19,7 @@ final class TopicSpread {
                 .toArray(int[][]::new);
     }
 
-    /** How many of this partition's topic the broker has. */
+    /** Returns the broker's count for the topic to which this partition belongs. */
     int of(int partition, int broker) {
         return byPartition[partition][broker];
     }

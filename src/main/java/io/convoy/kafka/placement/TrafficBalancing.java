@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
- * Spreads what clients write and read over the brokers of each rack, so that busy partitions do not share one. Runs when bytes
- * and counts are even, and leaves them so: it only exchanges replicas of nearly the same size.
+ * Evens out client traffic among the brokers of each rack, so that busy partitions do not share a broker. It runs after
+ * bytes and replica counts are balanced and preserves that balance, because it swaps only replicas of nearly the same
+ * size.
  *
  * <ol>
- *   <li>Takes the brokers of a rack that get most and least; in turn, those that would send most and least if they led all.
- *   <li>Makes the exchange that brings both nearest to each other in both; ends when there is none, or when they are alike.
+ * <li>It takes the two brokers of a rack that receive the most and the least, and then the two that would send the most
+ * and the least if they led all their partitions.
+ * <li>It makes the swap that brings the pair closest in both directions. It stops when no swap helps or the brokers are
+ * even.
  * </ol>
  */
 final class TrafficBalancing {
@@ -20,7 +23,7 @@ final class TrafficBalancing {
     private static final int STEPS_PER_BROKER = 40;
     private static final int MOST_TRIED = 200;
     private static final int NEIGHBOURS = 4;
-    /** Of a broker's even share of bytes an exchange may move so much. */
+    /** The largest size difference between two swapped replicas, as a fraction of the broker's even share of bytes. */
     private static final double SAME_SIZE = 0.001;
 
     private final Placement placement;
@@ -29,8 +32,10 @@ final class TrafficBalancing {
     private final TrafficLoad out;
 
     /**
-     * @param written bytes a second, by the number of the partition
-     * @param sent by its leader, likewise
+     * Creates the balancer.
+     *
+     * @param bytesIn the bytes per second written to each partition, by partition index
+     * @param bytesOut the bytes per second that each partition's leader sends, by partition index
      */
     TrafficBalancing(Placement placement, Shares shares, double[] written, double[] sent) {
         this.placement = placement;
@@ -93,7 +98,10 @@ final class TrafficBalancing {
                 .or(() -> one);
     }
 
-    /** Partitions are numbered by size, so that those of nearly the same stand beside each other. */
+    /**
+     * Finds the best swap for a partition among its neighbours by index. Partitions are ordered by size, so neighbours
+     * have nearly the same size.
+     */
     private Optional<Exchange> partner(int partition, int most, int least) {
         Optional<Exchange> best = Optional.empty();
         if (placement.holds(partition, least)) {
@@ -122,7 +130,7 @@ final class TrafficBalancing {
         return Math.abs(more) <= SAME_SIZE * shares.bytes(broker) && placement.hasRoom(broker, more);
     }
 
-    /** By how much both come nearer. */
+    /** Returns how much the swap reduces the imbalance of inbound and outbound traffic together. */
     private double gain(int from, int to, int given, int taken) {
         return in.gain(from, to, given, taken) + out.gain(from, to, given, taken);
     }

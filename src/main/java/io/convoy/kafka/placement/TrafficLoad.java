@@ -3,13 +3,13 @@ package io.convoy.kafka.placement;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 
-/** What brokers bear of one direction of traffic, in multiples of the average broker's. Partitions and brokers go by their numbers. */
+/** The brokers' traffic in one direction, relative to the average broker. Partitions and brokers are given by index. */
 final class TrafficLoad {
 
-    /** Brokers that are no farther than this from the average need nothing. */
+    /** A broker whose load is within this fraction of the average counts as even. */
     static final double ALIKE = 0.01;
 
-    /** The smallest {@link #gain} that is worth an exchange. */
+    /** The smallest {@link #computeGain gain} that justifies a swap. */
     static final double WORTH_IT = ALIKE * ALIKE / 10;
 
     private final double[] rates;
@@ -17,8 +17,10 @@ final class TrafficLoad {
     private final double average;
 
     /**
-     * @param rates bytes a second of each partition
-     * @param bearers the brokers that bear the rate of a partition
+     * Sums the partitions' rates by broker.
+     *
+     * @param rates the bytes per second of each partition
+     * @param brokersOfPartition returns the brokers that carry a partition's traffic
      */
     TrafficLoad(double[] rates, IntFunction<int[]> bearers, int brokers) {
         this.rates = rates;
@@ -43,7 +45,10 @@ final class TrafficLoad {
         return Math.abs(ofBroker(broker) - 1) <= ALIKE;
     }
 
-    /** Half of what it takes off the squares of their loads, if one broker gives a partition to another and takes one back. */
+    /**
+     * Returns half of the reduction in the two brokers' squared relative loads if {@code from} gives one partition to
+     * {@code to} and takes another in return.
+     */
     double gain(int from, int to, int given, int taken) {
         double more = rates[given] - rates[taken];
         return average == 0 ? 0 : more * (borne[from] - borne[to] - more) / (average * average);

@@ -1,5 +1,6 @@
 /**
- * Chooses which brokers of the destination hold which replicas, and which of them lead. Its door is {@link Target}.
+ * Chooses the destination brokers for each partition's replicas, and its leader. The entry point is {@link
+ * TargetPlacement}.
  */
 @NullMarked
 package io.convoy.kafka.placement;

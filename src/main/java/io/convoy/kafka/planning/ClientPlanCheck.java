@@ -11,7 +11,10 @@ import io.convoy.plan.review.PlanCheck;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Adds the clients of a Kafka cluster to its plan, whatever the strategy. They are findings, so they never make a plan stale. */
+/**
+ * Adds the clients of a Kafka cluster to its plan, for every strategy. They are reported as findings, so a change of
+ * clients never makes a plan stale.
+ */
 @Singleton
 final class ClientPlanCheck implements PlanCheck {
 

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a cluster is left by draining it: nothing is copied. Consumers read an old and a new cluster, producers go over, and the
- * old one is left when every group has read it to the end. Pure.
+ * Builds the plan of the drain-out strategy, which copies no records. Consumers read both the old and the new cluster,
+ * producers switch to the new one, and the old one is retired once every group has read it to the end.
  */
 public final class DrainOutPlan {
 

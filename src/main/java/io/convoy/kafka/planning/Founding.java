@@ -28,8 +28,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The configuration of a new KRaft cluster: the source's settings as far as they are valid there, a quorum of its own, and the two keys
- * that its storage is formatted with, {@code cluster.id} and {@code initial.controllers}. The same move always gives the same result.
+ * Derives the configuration of a new KRaft cluster: the source's settings that are valid there, its own controller
+ * quorum, and the two keys for formatting its storage, {@code cluster.id} and {@code initial.controllers}. The same
+ * migration always gives the same result.
  */
 final class Founding {
 
@@ -42,7 +43,7 @@ final class Founding {
 
     private Founding() {}
 
-    /** The new cluster's id, which differs from the source's as soon as anything of the move does. */
+    /** Derives the new cluster's id from the cluster name, the destination and the source's cluster id. */
     static String clusterId(TwoClusterMigration move) {
         return derivedFrom(move.nodes().cluster().name() + " " + move.destination() + " beside "
                 + move.seen().map(seen -> seen.view().clusterId()).orElse("an unobserved cluster"));
@@ -74,12 +75,15 @@ final class Founding {
                 && !source.protocols().containsKey(controller.name())) {
             settings.merge(BrokerFile.PROTOCOL_MAP, controller.name() + ":SSL", (map, more) -> map + "," + more);
         }
-        // A consumer that comes before its topic is made would have it made with the wrong number of partitions.
+        // A consumer that connects before its topic exists would create the topic with the wrong number of partitions.
         settings.put(AUTO_CREATE, "false");
         return new BrokerTemplate(source, settings, chosen, List.of(controller));
     }
 
-    /** Returns the ordered settings that differ from the source's. A managed source's listeners are always replaced. */
+    /**
+     * Returns the new brokers' settings that differ from the source's. The listeners are always included, because a
+     * managed source's listeners are replaced.
+     */
     static Map<String, String> plannedDifferences(TwoClusterMigration move) {
         BrokerTemplate template = template(move);
         Map<String, String> planned = new TreeMap<>(template.broker().settings());
@@ -96,7 +100,9 @@ final class Founding {
                 move.sourceBroker().listeners().keySet()));
     }
 
-    /** Keeps the source's controller listener where it has one; otherwise takes a name and a port that no other listener has. */
+    /**
+     * Returns the source's controller listener if it has one, and otherwise a listener with an unused name and port.
+     */
     private static Listener controllerListener(BrokerFile source, Map<String, String> chosen) {
         boolean isNameTaken = source.listeners().containsKey(CONTROLLER)
                 && source.find("control.plane.listener.name")
@@ -135,7 +141,10 @@ final class Founding {
                 voters(move).stream().map(endpoint).map(Endpoint::toString).collect(Collectors.joining(",")));
     }
 
-    /** Keeps the source's values as far as the brokers suffice. Internal topics get three replicas even if the source has fewer. */
+    /**
+     * Builds the replication settings from the source's values, capped at the number of brokers. Internal topics get
+     * three replicas even if the source has fewer.
+     */
     private static Map<String, String> replication(BrokerFile source, int brokers) {
         int replicas = Math.min(REPLICAS, brokers);
         int inSync = Math.max(1, replicas - 1);
@@ -163,7 +172,9 @@ final class Founding {
                 .map(Integer::valueOf);
     }
 
-    /** Returns three voters, or one: of two voters, both would have to be up. */
+    /**
+     * Selects three voters, or one if there are fewer than three nodes. Two voters would tolerate no failure either.
+     */
     private static List<PlannedNode> voters(TwoClusterMigration move) {
         return Voters.choose(move.numbered(), move.numbered().size() < VOTERS ? 1 : VOTERS);
     }
@@ -171,11 +182,11 @@ final class Founding {
     private static String derivedFrom(String text) {
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
         String id = new Uuid(hash.getMostSignificantBits(), hash.getLeastSignificantBits()).toString();
-        // Kafka's tools would take it for an option.
+        // Kafka's command-line tools would parse an id that starts with a dash as an option.
         return id.startsWith("-") ? derivedFrom(text + "'") : id;
     }
 
-    /** Why a cluster cannot be founded on these nodes. */
+    /** Returns the reason why a new cluster cannot be formed from the target nodes, if there is one. */
     static Optional<Objection> objection(TwoClusterMigration move) {
         List<String> unknown = move.nodes().target().stream()
                 .filter(node -> node.address().isEmpty())

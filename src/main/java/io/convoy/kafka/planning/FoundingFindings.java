@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a reviewer must know about the version and the settings of a second cluster. */
+/** Produces plan findings about the version and the settings of the new cluster in a two-cluster migration. */
 final class FoundingFindings {
 
     private FoundingFindings() {}
@@ -83,7 +83,10 @@ final class FoundingFindings {
                 : Optional.empty();
     }
 
-    /** A ZooKeeper cluster has no controller listener to copy, and a plain one would bypass the brokers' authentication. */
+    /**
+     * Blocks a plain-text controller listener next to secured brokers, because it would bypass their authentication. A
+     * ZooKeeper cluster has no controller listener to copy.
+     */
     private static Optional<Finding> ofControllerSecurity(BrokerTemplate template, BrokerFile ordered) {
         String name = template.quorumListeners().get(0).name();
         String betweenBrokers = ordered.listeners().getOrDefault(ordered.interBroker(), BrokerFile.PLAINTEXT);

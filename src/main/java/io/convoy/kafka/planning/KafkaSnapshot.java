@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A Kafka cluster at one moment: which strategy suits it, and every plan for it, follow from this. Pure.
+ * The state of a Kafka cluster from which the strategy is chosen and the plan is built.
  *
- * @param move between which nodes it goes, and what was seen of the source
- * @param quorum its controllers; empty where its metadata is in ZooKeeper, and where nobody could look
- * @param listeners of its brokers, for clients and for one another
- * @param otherGroups all but consumer groups
- * @param rights of Convoy's login; empty where they were not read
+ * @param migration the old and new nodes, and the observed state of the source
+ * @param quorum the controller quorum; empty if the cluster uses ZooKeeper or could not be read
+ * @param listeners the names of the brokers' client and inter-broker listeners
+ * @param nonConsumerGroups the share groups and streams groups
+ * @param rights the permissions of Convoy's login; empty if they were not read
  */
 record KafkaSnapshot(
         TwoClusterMigration move,
@@ -43,7 +43,7 @@ record KafkaSnapshot(
         otherGroups = List.copyOf(otherGroups);
     }
 
-    /** Of a cluster that has consumer groups only. */
+    /** Creates a snapshot without share groups, streams groups or known permissions. */
     KafkaSnapshot(TwoClusterMigration move, Optional<Quorum> quorum, List<String> listeners) {
         this(move, quorum, listeners, List.of(), Optional.empty());
     }
@@ -66,19 +66,22 @@ record KafkaSnapshot(
                 ManagedService.of(new ServiceTraces(cluster().labels(), view(), listeners))));
     }
 
-    /** The plan, with what becomes of groups that no step of it follows. */
+    /** Adds findings about the share groups and streams groups, which no step of the plan tracks. */
     ChangePlan withOtherGroups(ChangePlan plan) {
         return plan.with(OtherGroupFindings.of(plan.strategy(), otherGroups, move.nodes()));
     }
 
-    /** Adds what the plan's strategy needs and Convoy's login may not see or do. */
+    /** Adds findings about the permissions that the plan's strategy needs and that Convoy's login lacks. */
     ChangePlan withMissingRights(ChangePlan plan) {
         boolean isShared = plan.strategy().equals(SharedClusterPlan.STRATEGY);
         return plan.with(rights.map(login -> isShared ? login.checkSharedCluster(cluster()) : login.checkTwoClusters())
                 .orElse(List.of()));
     }
 
-    /** The plan, with what speaks for and against its strategy; one that was proposed is told so by who proposed it. */
+    /**
+     * Adds the costs and alternatives of a strategy that the inventory names. For a proposed strategy, {@link
+     * ProposingPlanner} adds them instead.
+     */
     ChangePlan advised(ChangePlan plan) {
         boolean demanded = cluster().target().map(Target::strategy).equals(Optional.of(plan.strategy()));
         return demanded ? new StrategyAdvice(choice()).demanded(plan) : plan;

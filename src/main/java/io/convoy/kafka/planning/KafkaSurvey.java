@@ -18,20 +18,26 @@ import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
- * Looks at a cluster once before its move is planned; one that cannot be reached is planned from the inventory alone.
+ * Reads a cluster's state once before its migration is planned. An unreachable cluster is planned from the inventory
+ * alone.
  *
- * @param source by which addresses the cluster is reached
+ * @param adminProvider returns the admin client for a cluster, and so determines which addresses are used
  */
 record KafkaSurvey(Function<Cluster, ClusterEndpointAdmin> source) {
 
     private static final Logger LOG = Logger.getLogger(KafkaSurvey.class);
 
-    /** By old and new addresses: when the old brokers have gone, the new ones answer. */
+    /**
+     * Creates a reader that uses the old and the new addresses, so that the new brokers answer once the old ones are
+     * gone.
+     */
     static KafkaSurvey ofOneCluster(KafkaConnections links) {
         return new KafkaSurvey(links::whole);
     }
 
-    /** By the source's addresses only: at the others another cluster may answer. */
+    /**
+     * Creates a reader that uses only the source's addresses, because a different cluster may answer at the new ones.
+     */
     static KafkaSurvey ofTwoClusters(KafkaConnections links) {
         return new KafkaSurvey(
                 cluster -> links.side(cluster, MovingNodes.of(cluster).source().name()));
@@ -51,7 +57,7 @@ record KafkaSurvey(Function<Cluster, ClusterEndpointAdmin> source) {
         }
     }
 
-    /** Asks no topic and no group, on which no fact of a plan depends. */
+    /** Reads a snapshot without topic settings and consumer groups. No fact of a plan depends on them. */
     KafkaSnapshot glance(Cluster cluster) {
         return look(cluster, KafkaSurvey::brokers);
     }

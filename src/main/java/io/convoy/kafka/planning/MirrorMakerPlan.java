@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How a cluster is left by mirroring it: MirrorMaker copies records and offsets to a second cluster, consumers go over, then
- * producers, and the source is deleted when its last record is copied. Pure.
+ * Builds the plan of the MirrorMaker strategy. MirrorMaker copies records and offsets to a second cluster, consumers
+ * switch to it, then producers, and the source is deleted once its last record is copied.
  */
 public final class MirrorMakerPlan {
 
@@ -36,7 +36,7 @@ public final class MirrorMakerPlan {
     private static final long NEARLY = 1_000;
 
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
-    /** Some rounds in which MirrorMaker writes the offsets of groups. */
+    /** The time for three cycles in which MirrorMaker writes the groups' offsets. */
     private static final Duration SETTLED = MirrorSettings.OFFSETS_EVERY.multipliedBy(3);
 
     private final TwoClusterMigration move;
@@ -121,7 +121,10 @@ public final class MirrorMakerPlan {
         return steps;
     }
 
-    /** Topics with a prefix never get anything but copies, so they always keep timestamps. */
+    /**
+     * Creates the step that creates or aligns the topics. Prefixed topics receive only copies, so they always preserve
+     * the original timestamps.
+     */
     private MakeTopics topics(Map<String, String> forCopies) {
         return mirror.prefix().isEmpty()
                 ? new MakeTopics(

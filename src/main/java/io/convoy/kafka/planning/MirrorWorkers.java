@@ -11,14 +11,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How long so many processes of MirrorMaker copy, and whether there should be more. Pure.
+ * Estimates how long the MirrorMaker workers need to copy the source, and recommends more workers if that exceeds a
+ * day.
  *
- * @param brokers of the destination: each has room for one beside it
- * @param data of the source, each partition once
+ * @param brokerCount the number of destination brokers; each broker's machine can host one worker
+ * @param dataSize the size of the source, counting one replica of each partition
  */
 record MirrorWorkers(int count, int brokers, ByteSize data) {
 
-    /** Assumed, and on the slow side: a worker unpacks every record and packs it again. */
+    /**
+     * The assumed throughput of one worker. It is conservative, because a worker decompresses and recompresses every
+     * record.
+     */
     private static final ByteSize A_SECOND = ByteSize.parse("20MiB");
 
     private static final Duration START = Duration.ofMinutes(1);

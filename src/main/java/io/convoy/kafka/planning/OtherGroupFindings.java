@@ -10,7 +10,7 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What becomes of groups that are no consumer groups, by strategy. Pure. */
+/** Produces plan findings that explain how each strategy affects share groups and streams groups. */
 final class OtherGroupFindings {
 
     private final String source;

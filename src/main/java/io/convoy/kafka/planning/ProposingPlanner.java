@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Plans a Kafka cluster for which the inventory names no strategy, by the one that suits it. */
+/** Plans a Kafka cluster whose inventory entry names no strategy, using the strategy that suits the cluster best. */
 @Singleton
 final class ProposingPlanner implements Planner {
 
@@ -50,7 +50,10 @@ final class ProposingPlanner implements Planner {
         return survey.describeClients(cluster);
     }
 
-    /** Where only new brokers are left, who plans for one cluster reaches it still. */
+    /**
+     * Reads an unreachable source again with the planner's own reader. The shared-cluster planner can still reach a
+     * cluster of which only new brokers remain.
+     */
     private static KafkaSnapshot known(KafkaSnapshot seen, SnapshotPlanner planner) {
         return seen.view().isPresent() ? seen : planner.survey().look(seen.cluster());
     }

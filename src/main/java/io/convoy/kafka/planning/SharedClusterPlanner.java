@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 
-/** Looks at a Kafka cluster and plans how new brokers take it over. */
+/** Plans a migration in which new brokers join the existing Kafka cluster and take over its partitions. */
 @Singleton
 final class SharedClusterPlanner implements SnapshotPlanner {
 
@@ -50,7 +50,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
         return KafkaFacts.of(look(seen, UnaryOperator.identity()));
     }
 
-    /** @param more asks what only the steps of this strategy need */
+    /**
+     * Builds the migration from the snapshot, or from the inventory alone if the cluster is unreachable.
+     *
+     * @param readDetails reads the additional state that only this strategy's steps need
+     */
     private static SharedClusterMigration look(KafkaSnapshot seen, UnaryOperator<SharedClusterMigration> more) {
         if (seen.view().isEmpty()) {
             return SharedClusterMigration.unobserved(seen.cluster(), seen.move().shutOut());

@@ -7,12 +7,12 @@ import io.convoy.plan.review.Planner;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans a cluster by what was seen of it at one moment. */
+/** A planner that builds its plan from a {@link KafkaPlanningSnapshot}. */
 interface SnapshotPlanner extends Planner {
 
     KafkaSurvey survey();
 
-    /** What the strategy itself has to say. */
+    /** Builds the strategy's own plan, without the findings that all strategies share. */
     ChangePlan draft(String fleet, KafkaSnapshot seen);
 
     default ChangePlan plan(String fleet, KafkaSnapshot seen) {

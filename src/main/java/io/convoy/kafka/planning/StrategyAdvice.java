@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Tells the reviewer of a plan why it follows this strategy, and what the others would have meant. Pure. */
+/** Adds findings that explain to a plan's reviewer why it uses this strategy and what the alternatives would cost. */
 final class StrategyAdvice {
 
     private static final String SUBJECT = "strategy";
@@ -30,7 +30,7 @@ final class StrategyAdvice {
         this.choice = choice;
     }
 
-    /** The plan for a cluster whose inventory leaves the strategy to Convoy. */
+    /** Adds the explanation to a plan whose strategy Convoy proposed. */
     ChangePlan proposed(ChangePlan plan) {
         List<Finding> findings = new ArrayList<>();
         choice.unsolved()
@@ -54,7 +54,7 @@ final class StrategyAdvice {
         return with(plan, plan.summary() + " Proposed by Convoy: " + choice.why() + ".", findings, facts);
     }
 
-    /** The plan for a cluster whose inventory demands this very strategy. */
+    /** Adds the explanation to a plan whose strategy the inventory names. */
     ChangePlan demanded(ChangePlan plan) {
         List<String> against = choice.against(plan.strategy());
         Finding finding = new Finding(
@@ -68,7 +68,7 @@ final class StrategyAdvice {
         return with(plan, plan.summary(), List.of(finding), plan.facts());
     }
 
-    /** What makes a proposed plan stale when it becomes another one. */
+    /** Returns the binding fact that makes a plan stale when Convoy would propose a different strategy. */
     Fact fact() {
         return new Fact("strategy", choice.proposed(), Fact.Weight.BINDING);
     }

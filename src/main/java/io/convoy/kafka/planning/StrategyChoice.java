@@ -11,20 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which strategy suits a cluster, and what speaks against the others. Pure.
+ * The strategy that Convoy proposes for a Kafka cluster, with the drawbacks of each strategy. The order of preference
+ * is:
  *
  * <ol>
- *   <li>Drain-out, where people say that order may be given up and that consumers can read two clusters: nothing is copied.
- *   <li>The shared cluster otherwise: it alone keeps order and offsets.
- *   <li>MirrorMaker, where the shared cluster cannot be, and order may be given up.
+ * <li>Drain-out, if the inventory says that record order may be given up and that consumers can read two clusters. It
+ * copies nothing.
+ * <li>The shared cluster, which alone preserves order and offsets.
+ * <li>MirrorMaker, if a shared cluster is impossible and order may be given up.
  * </ol>
  *
- * What nobody has said is taken for what harms least: order matters, consumers read one cluster, clients reach both networks.
+ * <p>If the inventory does not say otherwise, order matters, consumers read one cluster, and clients can reach both
+ * networks.
  *
- * @param proposed the strategy's name
- * @param why it suits
- * @param against for each strategy what speaks against it; nothing for those that would do
- * @param unsolved why even the proposed one is not what people ask for; empty where it is
+ * @param proposedStrategy the name of the proposed strategy
+ * @param rationale the reason why it suits the cluster
+ * @param drawbacks the reasons against each strategy; an empty list for a strategy that would work
+ * @param blockingReason the reason why even the proposed strategy does not meet the requirements; empty if it does
  */
 record StrategyChoice(String proposed, String why, Map<String, List<String>> against, Optional<String> unsolved) {
 
@@ -52,12 +55,15 @@ record StrategyChoice(String proposed, String why, Map<String, List<String>> aga
         return unsolved(against);
     }
 
-    /** What speaks against a strategy. */
+    /** Returns the reasons against a strategy. */
     List<String> against(String strategy) {
         return against.getOrDefault(strategy, List.of());
     }
 
-    /** What speaks against it weighs least where something can be done about it while the order is kept. */
+    /**
+     * Proposes the shared cluster when no strategy fits, because it preserves order and its obstacles can usually be
+     * removed.
+     */
     private static StrategyChoice unsolved(Map<String, List<String>> against) {
         return new StrategyChoice(
                 SharedClusterPlan.STRATEGY,

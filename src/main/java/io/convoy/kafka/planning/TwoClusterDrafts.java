@@ -27,7 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What every plan of a move between two clusters has: its form, and most of its steps. */
+/** Builds the steps and the plan structure that the drain-out and MirrorMaker strategies share. */
 record TwoClusterDrafts(TwoClusterMigration move) {
 
     static final Duration LOOK = Duration.ofSeconds(10);
@@ -88,7 +88,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                 .notUndone("This step changes nothing.");
     }
 
-    /** Returns for how long a cluster must get no record before its producers count as gone. */
+    /** Returns how long a cluster must receive no records before its producers count as gone. */
     Duration quietTime() {
         return move.nodes()
                 .cluster()
@@ -139,7 +139,10 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                 .within(PEOPLE_AT_MOST);
     }
 
-    /** A webhook where the inventory names one for the cutover, or else a person. */
+    /**
+     * Returns the step that switches the producers: a webhook if the inventory names one for the cutover, and otherwise
+     * a gate for the operator.
+     */
     Step producers(String from, String to) {
         return move.nodes()
                 .cluster()

@@ -19,7 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a reviewer must know before a cluster's clients go over to another cluster. Pure. */
+/** Produces the plan findings of a migration in which clients switch to a separate cluster. */
 final class TwoClusterFindings {
 
     private final TwoClusterMigration move;
@@ -29,7 +29,7 @@ final class TwoClusterFindings {
         this.move = move;
     }
 
-    /** What holds whether records are copied or not. */
+    /** Returns the findings that apply whether or not records are copied. */
     static List<Finding> common(TwoClusterMigration move) {
         TwoClusterFindings findings = new TwoClusterFindings(move);
         Founding.objection(move)
@@ -42,7 +42,7 @@ final class TwoClusterFindings {
         return findings.findings;
     }
 
-    /** What a move without a copy leaves behind. */
+    /** Returns the findings about the data that stays behind when no records are copied. */
     static List<Finding> ofWhatStays(TwoClusterMigration move) {
         TwoClusterFindings findings = new TwoClusterFindings(move);
         findings.compacted();

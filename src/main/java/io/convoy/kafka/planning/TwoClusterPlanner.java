@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Looks at a Kafka cluster and plans how its clients leave it for a new one.
+ * Plans a migration in which the clients of a Kafka cluster switch to a new, separate cluster.
  *
- * @param plan writes the strategy's plan for a fleet
+ * @param planBuilder builds the strategy's plan from the fleet name and the migration
  */
 record TwoClusterPlanner(KafkaSurvey survey, String strategy, BiFunction<String, TwoClusterMigration, ChangePlan> plan)
         implements SnapshotPlanner {

@@ -5,7 +5,7 @@ import io.convoy.plan.review.Planner;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Makes the strategies between two clusters known to the container. */
+/** Produces the planners of the two-cluster strategies as CDI beans. */
 @Singleton
 final class TwoClusterPlanners {
 

@@ -1,6 +1,6 @@
 /**
- * Looks at a Kafka cluster, chooses how it moves, and writes its change plan. Nobody imports it: the container finds
- * what is in it.
+ * Reads a Kafka cluster, chooses its migration strategy and builds its change plan. No other package imports this one;
+ * its beans are found by dependency injection.
  */
 @NullMarked
 package io.convoy.kafka.planning;

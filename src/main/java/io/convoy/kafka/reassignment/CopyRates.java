@@ -1,9 +1,9 @@
 package io.convoy.kafka.reassignment;
 
 /**
- * Bytes a second that one broker copies, in each direction.
+ * The rates, in bytes per second, at which one broker sends or receives replica copies.
  *
- * @param link from the old brokers to the new ones, all copies together
- * @param inside between the new brokers
+ * @param crossSiteRate the total rate of all its copies from old to new brokers
+ * @param localRate the rate of copies between new brokers
  */
 public record CopyRates(long link, long inside) {}

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long a plan takes at least: as long as the broker needs that has most to send, to receive, or to lead. Copies over the link,
- * copies inside the destination and elections go on at the same time. Pure.
+ * The work of the busiest brokers in a reassignment, which gives a lower bound for its duration. Copies from the
+ * source, copies within the destination and leader elections run concurrently.
  *
- * @param across bytes over the link of the broker that sends or receives most of them
- * @param inside the same for the copies between new brokers
- * @param leaders that the broker gets that gets most of them; one a second
+ * @param crossSiteBytes the most bytes that any broker sends or receives between source and destination
+ * @param localBytes the most bytes that any broker sends or receives within the destination
+ * @param leaderChanges the most leaders that any broker takes over; one per second is assumed
  */
 public record CopyTime(long across, long inside, long leaders) {
 

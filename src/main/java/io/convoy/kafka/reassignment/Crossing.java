@@ -1,11 +1,14 @@
 package io.convoy.kafka.reassignment;
 
-/** How often the data crosses the link between source and destination. */
+/** Determines how often a partition's data crosses the network link between source and destination. */
 public enum Crossing {
 
-    /** One destination replica copies from the source and leads; the others copy from it, inside the destination. */
+    /**
+     * One destination replica copies from the source and becomes the leader. The other replicas then copy from it,
+     * within the destination.
+     */
     ONCE,
 
-    /** Every destination replica copies from the source's leader, and all of them are there before any leader moves. */
+    /** Every destination replica copies from the source's leader, and all are in sync before the leader changes. */
     EVERY_REPLICA
 }

@@ -5,14 +5,14 @@ import io.convoy.kafka.placement.PartitionDemand;
 import java.util.List;
 
 /**
- * What the rest of a move copies. What clients write meanwhile comes in addition; while the destination leads and source
- * replicas still follow, that flows back over the link once per source replica.
+ * The amount of data that the rest of a reassignment copies. It excludes what clients write in the meantime; while the
+ * destination leads and source replicas still follow, those writes cross the link back once per source replica.
  *
- * @param data one replica of every partition that is copied at all
- * @param replicas how many replicas are copied
- * @param leastBytes what any plan must copy: each replica that the destination lacks, once
- * @param acrossLink bytes that this plan brings from the source
- * @param insideDestination bytes that it copies between brokers of the destination
+ * @param data the size of one replica of every partition that needs a copy
+ * @param replicas the number of replicas to copy
+ * @param minBytes the minimum that any plan must copy: each replica that the destination lacks, once
+ * @param crossSiteBytes the bytes that this plan copies from the source
+ * @param localBytes the bytes that this plan copies between destination brokers
  */
 record Forecast(ByteSize data, int replicas, ByteSize leastBytes, ByteSize acrossLink, ByteSize insideDestination) {
 
@@ -35,7 +35,7 @@ record Forecast(ByteSize data, int replicas, ByteSize leastBytes, ByteSize acros
                 new ByteSize(data), replicas, new ByteSize(least), new ByteSize(across), new ByteSize(inside));
     }
 
-    /** Everything that is copied, as a multiple of what must be; 1 at best. */
+    /** Returns the copied bytes as a multiple of the minimum; 1 is optimal. */
     double ratioToLeast() {
         long copied = acrossLink.bytes() + insideDestination.bytes();
         return copied == 0 ? 1 : (double) copied / Math.max(1, leastBytes.bytes());

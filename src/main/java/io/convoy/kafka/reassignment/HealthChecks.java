@@ -12,7 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What must be well with every partition before anything is moved. */
+/**
+ * Checks the conditions that every partition must meet before any replica is moved.
+ *
+ * @param knownBrokers the source, destination and lost brokers
+ */
 public record HealthChecks(ReassignmentRequest request, Set<BrokerId> known) {
 
     public HealthChecks(ReassignmentRequest request) {
@@ -55,7 +59,7 @@ public record HealthChecks(ReassignmentRequest request, Set<BrokerId> known) {
         return objections;
     }
 
-    /** Partitions for whose sake everything stands still until they have healed. */
+    /** Returns the partitions below {@code min.insync.replicas}. No operation starts until they have recovered. */
     public List<PartitionId> underMinInSync() {
         return request.partitions().stream()
                 .filter(this::isUnderMinInSync)

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What one partition still has to go through from where it is to its target. */
+/** The remaining work to bring one partition from its current replicas to its target. */
 record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing crossing) {
 
     PartitionTransition {
@@ -26,17 +26,20 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
         return target.get(0);
     }
 
-    /** The same after another look. */
+    /** Returns the same transition with a newer partition state. */
     PartitionTransition seen(PartitionState later) {
         return new PartitionTransition(later, target, crossing);
     }
 
-    /** What it needs next, whether or not that is under way; empty where it has arrived. */
+    /**
+     * Returns the phase that the partition needs next, whether or not it has started; empty if the partition has
+     * reached its target.
+     */
     Optional<ReassignmentOperation.Phase> next() {
         return remaining().stream().findFirst();
     }
 
-    /** Whether the cluster has been asked for what comes next, and goes on by itself. */
+    /** Returns whether the cluster is already executing the next phase. */
     boolean isUnderWay() {
         return !now.waitsForLostBroker()
                 && next().map(phase -> switch (phase) {
@@ -47,12 +50,12 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
                         .orElse(false);
     }
 
-    /** From whom others copy; while nobody leads, who is preferred. */
+    /** Returns the broker from which new replicas copy: the leader, or the preferred replica if there is no leader. */
     BrokerId sender() {
         return replicas().leader().orElseGet(() -> replicas().assigned().get(0));
     }
 
-    /** Who gets something in this phase: a replica, or the lead. */
+    /** Returns the brokers that receive a replica or the leadership in this phase. */
     List<BrokerId> receivers(ReassignmentOperation.Phase phase) {
         return switch (phase) {
             case ADD -> first().stream().filter(missing()::contains).toList();
@@ -75,25 +78,31 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
         return remaining;
     }
 
-    /** What {@link ReassignmentOperation.Add} asks for: what leads later, then everything that is there. */
+    /**
+     * Returns the replica list for {@link ReassignmentOperation.Add}: the replicas that copy from the source, future
+     * leader first, followed by all existing replicas.
+     */
     List<BrokerId> added() {
         List<BrokerId> list = new ArrayList<>(first());
         replicas().present().stream().filter(broker -> !list.contains(broker)).forEach(list::add);
         return list;
     }
 
-    /** The replicas of the target that hold nothing, or not everything, yet. */
+    /** Returns the target's replicas that do not exist yet or are still being added. */
     List<BrokerId> missing() {
         List<BrokerId> present = replicas().present();
         return target.stream().filter(broker -> !present.contains(broker)).toList();
     }
 
-    /** Bytes that are still to be copied. */
+    /** Returns the number of bytes that remain to be copied. */
     long left() {
         return now.size().bytes() * missing().size();
     }
 
-    /** How many replicas are copied from the other side of the link; the rest is copied from the first of them. */
+    /**
+     * Returns the number of replicas that copy from the source. The others copy from the future leader within the
+     * destination.
+     */
     int copiesAcross() {
         if (replicas().leader().map(target::contains).orElse(false)) {
             return 0;
@@ -101,7 +110,9 @@ record PartitionTransition(PartitionState now, List<BrokerId> target, Crossing c
         return (int) first().stream().filter(missing()::contains).count();
     }
 
-    /** Whether the target would have enough replicas in sync at the moment when the others are dropped. */
+    /**
+     * Returns whether the target would have enough in-sync replicas at the moment when the other replicas are dropped.
+     */
     boolean keepsMinInSync() {
         Set<BrokerId> inSync = new HashSet<>(missing());
         target.stream().filter(replicas().inSync()::contains).forEach(inSync::add);

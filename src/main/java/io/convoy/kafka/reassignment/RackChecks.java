@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** Whether the destination has brokers and racks enough for what is to be moved. */
+/** Checks that the destination has enough brokers and racks for the partitions to be moved. */
 record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
 
     RackChecks(SourceAndDestination sides) {
@@ -67,7 +67,10 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
                 .toList();
     }
 
-    /** Topics of which some undecided partition needs more than there is, with what it needs. */
+    /**
+     * Describes the topics that have an undecided partition whose requirement exceeds what is available, each with that
+     * requirement.
+     */
     private static Optional<String> byTopic(
             List<PartitionDemand> partitions, ToIntFunction<PartitionDemand> need, int most) {
         Map<String, Integer> topics = new TreeMap<>();

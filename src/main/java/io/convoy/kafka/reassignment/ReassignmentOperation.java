@@ -10,14 +10,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * One thing to ask of a cluster for some partitions, which then goes on by itself. Asking twice equals asking once.
+ * One idempotent request to the cluster for a set of partitions, which the cluster then completes by itself. With
+ * source brokers s1 to s3 and destination brokers d1 to d3, the sequence is:
  *
- * <pre>
- * crossing once:   Add [d1, s1, s2, s3] → Elect d1 → Finish [d1, d2, d3]
- * every replica:   Add [d1, d2, d3, s1, s2, s3] → Elect d1 → Finish [d1, d2, d3]
- * </pre>
+ * <ul>
+ * <li>Copying once: Add [d1, s1, s2, s3], Elect d1, Finish [d1, d2, d3].
+ * <li>Copying every replica: Add [d1, d2, d3, s1, s2, s3], Elect d1, Finish [d1, d2, d3].
+ * </ul>
  *
- * <p>The future leader stands first from the beginning, because a reordering of its own stalls producers for another second.
+ * <p>The future leader is listed first from the start, because a separate reordering would stall producers for another
+ * second.
  */
 public sealed interface ReassignmentOperation {
 
@@ -27,7 +29,7 @@ public sealed interface ReassignmentOperation {
 
     <T> T match(Function<Add, T> add, Function<Elect, T> elect, Function<Finish, T> finish);
 
-    /** What a partition goes through, in this order. */
+    /** The phases that a partition passes through, in this order. */
     enum Phase {
         ADD,
         ELECT,
@@ -35,8 +37,8 @@ public sealed interface ReassignmentOperation {
     }
 
     /**
-     * Reassigns to these replicas, which takes none away that is in sync; done when those that it adds are in sync. This is the
-     * move to throttle.
+     * Reassigns partitions to these replicas, without removing any in-sync replica. It is complete when the added
+     * replicas are in sync. This is the only operation that is throttled.
      */
     record Add(Assignment replicas) implements ReassignmentOperation {
 
@@ -56,7 +58,7 @@ public sealed interface ReassignmentOperation {
         }
     }
 
-    /** Elects the preferred leaders; done when these brokers lead. */
+    /** Elects the preferred leaders. It is complete when these brokers lead. */
     record Elect(Map<PartitionId, BrokerId> leaders) implements ReassignmentOperation {
 
         public Elect {
@@ -80,8 +82,8 @@ public sealed interface ReassignmentOperation {
     }
 
     /**
-     * Reassigns to the target: what is missing copies from the leader inside the destination, then the other side's replicas
-     * are dropped; done when no reassignment of them runs. Never throttled.
+     * Reassigns partitions to their target. Missing replicas copy from the leader within the destination, and then the
+     * source's replicas are dropped. It is complete when the reassignment has ended, and is never throttled.
      */
     record Finish(Assignment replicas) implements ReassignmentOperation {
 

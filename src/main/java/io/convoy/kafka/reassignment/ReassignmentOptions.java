@@ -3,9 +3,9 @@ package io.convoy.kafka.reassignment;
 import java.util.Optional;
 
 /**
- * How a move is to be carried out.
+ * The options of a reassignment.
  *
- * @param first the topic whose partitions go before all others
+ * @param priorityTopic the topic whose partitions move before all others
  */
 public record ReassignmentOptions(Crossing crossing, Optional<String> first) {
 

@@ -5,12 +5,14 @@ import io.convoy.kafka.placement.Balance;
 import java.util.List;
 
 /**
- * How the replicas of a cluster get from where they are to where they shall be.
+ * The plan that takes a cluster's replicas from their current brokers to their target.
  *
- * @param settled where every partition comes from and goes to; keep it, and hand it to every later planning of this move
- * @param open partitions that have not arrived, those that come first in front; for {@link RollingMoves}
- * @param forecast what that copies
- * @param balance how evenly it loads the destination
+ * @param decision the original and the target replicas of every partition; the caller must store it and pass it to
+ *     every later planning pass
+ * @param pending the partitions that have not reached their target, in priority order; the input of {@link
+ *     ReassignmentScheduler}
+ * @param forecast the amount of data that the plan copies
+ * @param balance how evenly the target loads the destination
  */
 public record ReassignmentPlan(
         AssignmentDecision settled, List<PartitionTransition> open, Forecast forecast, Balance balance) {

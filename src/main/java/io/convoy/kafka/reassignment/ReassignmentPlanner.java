@@ -18,18 +18,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Plans how all replicas get from the source's brokers to the destination's. Pure: the same request gives the same plan.
+ * Plans how all replicas move from the source brokers to the destination brokers. The same request always gives the
+ * same plan.
  *
  * <ol>
- *   <li>Refuses what cannot be moved safely as it is.
- *   <li>Chooses the target, see {@link Target}; what {@link AssignmentDecision} says is kept.
- *   <li>Compares it with what there is, see {@link PartitionTransition}, so that a plan made halfway has only what remains.
- *   <li>Puts those that have not arrived in order; {@link RollingMoves} has them go on.
+ * <li>It rejects a cluster that cannot be moved safely in its current state.
+ * <li>It chooses the {@link TargetPlacement}, keeping an earlier {@link AssignmentDecision}.
+ * <li>It compares the target with the current state ({@link PartitionTransition}), so that a plan made halfway contains
+ * only the remaining work.
+ * <li>It orders the pending partitions for the {@link ReassignmentScheduler}.
  * </ol>
  *
- * <p>What holds for each plan and each state on its way: a partition is in as many racks as before or as its target, whichever
- * is fewer; no replica is dropped before min.insync.replicas others that stay are in sync; only a replica in sync is elected;
- * every replica that must move is copied once.
+ * <p>Every plan guarantees, in every intermediate state: a partition spans at least as many racks as before or as its
+ * target, whichever is fewer; no replica is dropped before {@code min.insync.replicas} remaining replicas are in sync;
+ * only an in-sync replica is elected; and every moved replica is copied once.
  */
 public final class ReassignmentPlanner {
 
@@ -58,7 +60,10 @@ public final class ReassignmentPlanner {
                 target.balance()));
     }
 
-    /** Largest first, so that no large one is left for the end; internal topics have a turn of their own. */
+    /**
+     * Returns the pending partitions with the priority topic first and then by descending size, so that no large
+     * partition is left for the end. The scheduler handles internal topics separately.
+     */
     private static List<PartitionTransition> open(List<PartitionTransition> courses, ReassignmentOptions options) {
         return courses.stream()
                 .filter(course -> course.next().isPresent())
@@ -74,7 +79,7 @@ public final class ReassignmentPlanner {
         return new PartitionTransition(now, target.assignment().of(now.id()).orElseThrow(), options.crossing());
     }
 
-    /** Where each partition was when it was first planned. */
+    /** Returns the replicas that each partition had when it was first planned. */
     private static Assignment before(ReassignmentRequest request) {
         Map<PartitionId, List<BrokerId>> before = new TreeMap<>();
         for (PartitionState partition : request.partitions()) {

@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plans the whole move to brokers that may be still to come: all that is in its way is found when the move is planned, and again by
- * the same code just before it begins.
+ * A trial plan of the whole reassignment, to brokers that may not exist yet. The same code finds the blockers when the
+ * migration is planned and again just before it begins.
  */
 public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
 
     /**
-     * The move as it would be planned now.
+     * Plans the reassignment from the cluster's current state.
      *
-     * @param source the numbers of the brokers that are to be emptied
+     * @param source the ids of the brokers that are to be emptied
      */
     public static ReassignmentPreview of(
             KafkaView view, List<Integer> source, List<PlannedBroker> destination, Crossing crossing, Traffic traffic) {
@@ -40,12 +40,12 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
                         traffic)));
     }
 
-    /** How much its busiest brokers have to do; empty where it is refused. */
+    /** Returns the work of the busiest brokers; empty if the reassignment is rejected. */
     public Optional<CopyTime> copies() {
         return result.match(plan -> Optional.of(CopyTime.of(plan)), refused -> Optional.empty());
     }
 
-    /** Why it cannot be done as things are. */
+    /** Returns the reasons why the reassignment is currently impossible. */
     public List<Objection> objections() {
         List<Objection> objections = new ArrayList<>(result().match(plan -> List.of(), refused -> refused));
         List<String> failed = view.disks().stream()
@@ -60,7 +60,10 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
         return objections;
     }
 
-    /** As it is, where it has joined; else as it is planned, with a disk that nobody has seen. */
+    /**
+     * Returns the broker's observed rack and capacity if it has joined the cluster, and otherwise its planned rack with
+     * an unknown capacity.
+     */
     private static Broker broker(PlannedBroker planned, KafkaView view) {
         return view.broker(planned.id()).isPresent()
                 ? BrokersSeen.of(List.of(planned.id()), view).get(0)

@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Everything that a plan is made from.
+ * The input of the {@link ReassignmentPlanner}.
  *
- * @param partitions all of the cluster, internal topics included
- * @param settled what an earlier plan has decided; {@link AssignmentDecision#NOTHING} for the first
- * @param traffic what clients write to partitions that are not settled, as far as it is known
+ * @param partitions all partitions of the cluster, including those of internal topics
+ * @param decision the decision of an earlier planning pass; {@link AssignmentDecision#NONE} for the first pass
+ * @param traffic the known client traffic of the partitions that have no decided target
  */
 public record ReassignmentRequest(
         List<PartitionState> partitions,
@@ -40,13 +40,16 @@ public record ReassignmentRequest(
         this(partitions, sides, settled, options, Traffic.UNKNOWN);
     }
 
-    /** The same for these partitions, as they are now. */
+    /** Returns the same request for only these partitions, in their current state. */
     public ReassignmentRequest of(List<PartitionState> some) {
         return new ReassignmentRequest(
                 some.stream().map(partition -> partition.without(sides.lost())).toList(), sides, settled, options);
     }
 
-    /** Asks for the way back: every settled partition returns to where it was, later ones leave the destination too. */
+    /**
+     * Returns the request for a rollback: every decided partition returns to its original brokers, and partitions
+     * created later leave the destination too.
+     */
     ReassignmentRequest undo() {
         return new ReassignmentRequest(partitions, sides.swapped(), settled.reversed(), options);
     }

@@ -4,10 +4,10 @@ import io.convoy.kafka.model.Objection;
 import java.util.List;
 import java.util.function.Function;
 
-/** What came of planning a reassignment. */
+/** The result of planning a reassignment: a plan, or the reasons why there is none. */
 public sealed interface ReassignmentResult {
 
-    /** It can be done like this. */
+    /** The reassignment is possible with this plan. */
     record Planned(ReassignmentPlan plan) implements ReassignmentResult {
 
         @Override
@@ -16,7 +16,7 @@ public sealed interface ReassignmentResult {
         }
     }
 
-    /** It cannot be done now, for these reasons. */
+    /** The reassignment is currently impossible, for these reasons. */
     record Refused(List<Objection> objections) implements ReassignmentResult {
 
         public Refused {

@@ -22,20 +22,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which partitions go on next. Each goes through its phases by itself, as soon as its brokers have a place free, and whoever has
- * arrived makes room: a large partition holds up no small ones, and no phase waits for the whole cluster.
+ * Decides which partitions advance next. Each partition passes through its phases independently, as soon as its brokers
+ * have a free slot. So a large partition does not delay small ones, and no phase waits for the whole cluster.
  *
  * <ol>
- *   <li>What is to be completed comes first, then elections, then new copies over the link: so the old replicas of a partition
- *       follow its new leader only shortly.
- *   <li>A broker sends and receives at most so many copies over the link at a time, and as many inside the destination.
- *   <li>At one look few partitions of a broker change their leader, whether it loses or gets them.
- *   <li>The brokers that have most to send get their turn first, for they decide when everything has arrived; of theirs the
- *       largest partitions.
- *   <li>Internal topics last, and in each phase one partition at a time.
+ * <li>Finishing comes first, then elections, then new copies from the source. This keeps the time short in which old
+ * replicas follow a new leader.
+ * <li>A broker sends and receives a limited number of copies from the source at a time, and as many within the
+ * destination.
+ * <li>In one poll, a broker loses or gains only a few leaders.
+ * <li>The brokers with the most bytes to send go first, because they determine the total time. Each sends its largest
+ * partitions first.
+ * <li>Internal topics go last, with one partition at a time in each phase.
  * </ol>
  *
- * <p>Changes with what is seen, and is used by one thread at a time.
+ * <p>The scheduler is mutable and not thread-safe.
  */
 public final class RollingMoves {
 
@@ -61,21 +62,21 @@ public final class RollingMoves {
     }
 
     /**
-     * How much may go on at a time.
+     * The concurrency limits for each broker.
      *
-     * @param copies that a broker sends, and receives, at most
-     * @param elections in which a broker loses or gets a leader at one look, at most
+     * @param copies the maximum number of copies that a broker sends, and receives, at a time
+     * @param elections the maximum number of leaders that a broker loses, and gains, in one poll
      */
     public record Limits(int copies, int elections) {}
 
-    /** How many partitions have not arrived. */
+    /** Returns the number of partitions that have not reached their target. */
     public int open() {
         return begun.size()
                 + internal.size()
                 + waiting.values().stream().mapToInt(Lane::size).sum();
     }
 
-    /** Bytes that are still to be copied, those included that are under way. */
+    /** Returns the bytes that remain to be copied, including running copies. */
     public long left() {
         return Stream.concat(begun.values().stream(), internal.stream())
                         .mapToLong(PartitionTransition::left)
@@ -89,12 +90,18 @@ public final class RollingMoves {
                 && waiting.values().stream().allMatch(Lane::isEmpty);
     }
 
-    /** Partitions that have left their place and not arrived yet: only of these something new can be seen. */
+    /**
+     * Returns the partitions that have started to move and have not reached their target. Only these need to be read
+     * again.
+     */
     public Set<PartitionId> begun() {
         return begun.keySet();
     }
 
-    /** Takes note of how far partitions have come; of those that have not begun nothing is noted. */
+    /**
+     * Updates the state of the started partitions and removes those that have reached their target. Other partitions
+     * are ignored.
+     */
     public void see(Collection<PartitionState> partitions) {
         partitions.forEach(state -> begun.computeIfPresent(state.id(), (id, move) -> {
             PartitionTransition now = move.seen(state);
@@ -102,7 +109,10 @@ public final class RollingMoves {
         }));
     }
 
-    /** What is to be asked of the cluster now; what it has been asked for and does not show yet is in it again. */
+    /**
+     * Returns the operations to submit now. An operation that was submitted but is not visible in the cluster's state
+     * yet is returned again.
+     */
     public List<ReassignmentOperation> next(Limits limits) {
         Turn turn = new Turn(limits);
         begun.values().forEach(turn::count);
@@ -133,7 +143,7 @@ public final class RollingMoves {
         turn.start(move, Phase.ADD);
     }
 
-    /** What one broker has yet to send, those that come first in front, by who receives it. */
+    /** The partitions that one broker has yet to send, in priority order and grouped by their receivers. */
     private static final class Lane {
         private final Map<List<BrokerId>, Deque<Waiting>> queues = new HashMap<>();
         private int size;
@@ -188,7 +198,7 @@ public final class RollingMoves {
         }
     }
 
-    /** The places of all brokers at one look, and what takes them. */
+    /** The slots in use on every broker during one poll, and the operations that are started in that poll. */
     private static final class Turn {
         private final Limits limits;
         private final Map<Phase, Map<BrokerId, int[]>> taken = new HashMap<>();
@@ -201,7 +211,9 @@ public final class RollingMoves {
             this.limits = limits;
         }
 
-        /** What goes on by itself, and copies that have been asked for, keep their places. */
+        /**
+         * Reserves the slots of a running copy. A copy that was submitted but is not visible yet is submitted again.
+         */
         void count(PartitionTransition move) {
             Phase phase = move.next().orElseThrow();
             if (move.isUnderWay() && phase != Phase.ELECT) {
@@ -218,7 +230,7 @@ public final class RollingMoves {
             }
         }
 
-        /** Whether it has a place for another copy over the link. */
+        /** Returns whether the broker has a free slot to send another copy to the destination. */
         boolean maySend(BrokerId broker) {
             return place(Phase.ADD, broker)[0] < limits.copies();
         }
@@ -251,7 +263,10 @@ public final class RollingMoves {
             }
         }
 
-        /** How much it sends, and receives. */
+        /**
+         * Returns the broker's mutable counters for a phase: the slots used for sending at index 0, and for receiving
+         * at index 1.
+         */
         private int[] place(Phase phase, BrokerId broker) {
             return taken.computeIfAbsent(phase, ignored -> new HashMap<>())
                     .computeIfAbsent(broker, ignored -> new int[2]);

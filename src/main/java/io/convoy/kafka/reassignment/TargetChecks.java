@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whether the chosen target can be reached and held. */
+/**
+ * Checks that the target placement fits on the destination's disks and can be reached without falling below {@code
+ * min.insync.replicas}.
+ */
 record TargetChecks(SourceAndDestination sides) {
 
     List<Objection> objections(Target target, List<PartitionTransition> courses) {

@@ -1,5 +1,6 @@
 /**
- * Plans how replicas get from where they are to where they shall be, partition by partition. Its door is {@link ReassignmentPlanner}.
+ * Plans and schedules the movement of replicas to their target brokers, partition by partition. The entry point is
+ * {@link ReassignmentPlanner}.
  */
 @NullMarked
 package io.convoy.kafka.reassignment;

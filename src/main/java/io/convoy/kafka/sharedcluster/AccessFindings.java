@@ -8,15 +8,15 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.List;
 import java.util.Optional;
 
-/** What a planner says of how Convoy reaches a cluster. Pure. */
+/** Produces plan findings about Convoy's access to a Kafka cluster. */
 public final class AccessFindings {
 
     private AccessFindings() {}
 
     /**
-     * Says that nobody could look at the cluster.
+     * Returns the blocker for a cluster that Convoy could not read.
      *
-     * @param shutOut why, as far as that is known
+     * @param accessFailure the reason, if it is known
      */
     public static Finding unseen(MovingNodes nodes, Optional<String> shutOut) {
         return new Finding(

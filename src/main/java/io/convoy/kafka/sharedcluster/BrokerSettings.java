@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 
-/** The configuration of brokers and controllers that join the source's cluster. */
+/** Derives the configuration of the brokers and controllers that join the source cluster. */
 final class BrokerSettings {
 
     static final int BACKOFF_MILLIS = 50;
@@ -29,7 +29,7 @@ final class BrokerSettings {
     private static final String SESSION = "zookeeper.session.timeout.ms";
     private static final int USUAL_CONTROLLER_PORT = 9093;
 
-    /** Kafka's own default since 2.5; before, it was a third of it. */
+    /** Kafka's default ZooKeeper session timeout since 2.5. Earlier versions used a third of it. */
     private static final int SHORTEST_SESSION_MILLIS = 18_000;
 
     private BrokerSettings() {}
@@ -50,7 +50,7 @@ final class BrokerSettings {
         Cluster cluster = move.nodes().cluster();
         Map<String, String> settings = InheritedSettings.forSameCluster(
                 move.inherited(), VersionChange.of(cluster), move.zookeeper().isPresent());
-        // A follower waits this long after a change of leader, and producers wait with it. Kafka's default is a second.
+        // A follower waits this long after a leader change, and producers wait with it. Kafka's default is one second.
         settings.put("replica.fetch.backoff.ms", Integer.toString(BACKOFF_MILLIS));
         settings.put("replica.fetch.wait.max.ms", Integer.toString(FETCH_WAIT_MILLIS));
         settings.putAll(new LinkSpeed(move).settings());
@@ -71,7 +71,10 @@ final class BrokerSettings {
                 move.inherited(), settings, Provisioning.of(cluster).serverSettings(), quorumListeners);
     }
 
-    /** The fork leaves brokers without ZooKeeper for some seconds, which their sessions must outlive. */
+    /**
+     * Returns a session timeout that is long enough to survive the few seconds without ZooKeeper while the ensemble is
+     * forked.
+     */
     private static String sessionTimeout(BrokerFile source) {
         return Integer.toString(
                 Math.max(source.find(SESSION).map(Integer::parseInt).orElse(0), SHORTEST_SESSION_MILLIS));
@@ -104,7 +107,10 @@ final class BrokerSettings {
                 source.controllerListenerNames().stream().findFirst().orElse("CONTROLLER"), "", port));
     }
 
-    /** Lists the old voters and the new ones, which are the only ones left when a new node restarts after the move. */
+    /**
+     * Builds {@code controller.quorum.bootstrap.servers} from the old and the new voters. Only the new voters remain
+     * when a node restarts after the migration.
+     */
     private static String controllers(SharedClusterMigration move, Quorum quorum, int port) {
         MovingNodes nodes = move.nodes();
         List<PlannedNode> old = nodes.sourceControllers().isEmpty() ? nodes.sources() : nodes.sourceControllers();

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What decides how a cluster is moved.
+ * The facts from which a Kafka cluster's migration strategy is chosen.
  *
- * @param clients what people say of the clients
- * @param metadata who keeps the cluster's metadata
- * @param version of the source
- * @param room what the destination offers, and what the source asks of it
- * @param stateful topics whose old records are still of use when all have been read: compacted ones, and those of Kafka Streams
- * @param service who runs the brokers, where that is somebody who lets no others in
+ * @param clients the client constraints that the inventory declares
+ * @param metadata where the cluster keeps its metadata
+ * @param version the source's Kafka version
+ * @param capacity the brokers and racks that the source needs and that the destination offers
+ * @param statefulTopics the topics whose records are still needed after they have been read: compacted topics and those
+ *     of Kafka Streams
+ * @param service the managed service that runs the brokers and lets no other brokers join, if any
  */
 public record Circumstances(
         Clients clients,
@@ -27,12 +28,12 @@ public record Circumstances(
         stateful = List.copyOf(stateful);
     }
 
-    /** Of a cluster whose brokers are one's own. */
+    /** Creates the inputs for a self-managed cluster. */
     public Circumstances(Clients clients, Metadata metadata, Version version, Room room, List<String> stateful) {
         this(clients, metadata, version, room, stateful, Optional.empty());
     }
 
-    /** Who keeps a cluster's metadata. */
+    /** The ways in which a cluster can keep its metadata. */
     public enum Metadata {
         QUORUM,
         STATIC_QUORUM,
@@ -41,14 +42,14 @@ public record Circumstances(
     }
 
     /**
-     * Whether the replicas find their places.
+     * The figures that determine whether the destination can hold the source's replicas.
      *
-     * @param replicas the highest replication factor
-     * @param racks over how many racks the source is spread; 0 where its brokers have none
-     * @param someWithoutRack whether some of its brokers have a rack and others none
-     * @param newBrokers of the destination
-     * @param newRacks of the destination
-     * @param listeners the names of the source's listeners for clients and brokers
+     * @param maxReplicationFactor the highest replication factor of any topic
+     * @param sourceRacks the number of racks in the source; 0 if its brokers have none
+     * @param hasMixedRacks whether some source brokers have a rack and others do not
+     * @param newBrokers the number of brokers in the destination
+     * @param newRacks the number of racks in the destination
+     * @param listeners the names of the source's client and inter-broker listeners
      */
     public record Room(
             int replicas, int racks, boolean someWithoutRack, int newBrokers, int newRacks, List<String> listeners) {
@@ -57,13 +58,13 @@ public record Circumstances(
             listeners = List.copyOf(listeners);
         }
 
-        /** Over how many racks a partition's replicas are spread at most. */
+        /** Returns the maximum number of racks that the replicas of one partition span. */
         public int spread() {
             return Math.min(replicas, racks);
         }
     }
 
-    /** The first two numbers of a version. */
+    /** The major and minor number of a Kafka version. */
     public record Version(int major, int minor) implements Comparable<Version> {
 
         public static Version parse(String text) {

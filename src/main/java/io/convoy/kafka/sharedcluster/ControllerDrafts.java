@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How KRaft controllers come and go, and their votes with them. Pure. */
+/** Builds the plan steps that add the new KRaft controllers to the quorum and retire the old ones. */
 record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
 
     private static final Duration PER_NODE = Duration.ofMinutes(1);
@@ -28,7 +28,7 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
         return move.nodes().destination().name();
     }
 
-    /** Before anybody joins. */
+    /** Returns the steps that must run before any node joins: the upgrade of a static quorum, if needed. */
     List<StepDraft> first() {
         return change.quorum().isStatic() ? List.of(upgrade()) : List.of();
     }
@@ -46,7 +46,10 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         "Kafka cannot undo this. A dynamic quorum whose voters do not change behaves like a static one.");
     }
 
-    /** Controllers that are no brokers come with the brokers. */
+    /**
+     * Returns the step that provisions the dedicated controllers, if the target has any. It runs just before the
+     * brokers are provisioned.
+     */
     List<StepDraft> provision() {
         List<PlannedNode> nodes = change.apart();
         return nodes.isEmpty() ? List.of() : List.of(provision(nodes));
@@ -81,7 +84,10 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         new MoveControllers(change.leaving()), "The new controllers lose their votes, one at a time.");
     }
 
-    /** Controllers that are no brokers stay until no old broker needs them. */
+    /**
+     * Returns the step that retires the old dedicated controllers, if there are any. It runs after the old brokers,
+     * which need them, are gone.
+     */
     List<StepDraft> afterBrokersHaveGone() {
         List<PlannedNode> nodes = change.leavingApart();
         return nodes.isEmpty() ? List.of() : List.of(retire(nodes));

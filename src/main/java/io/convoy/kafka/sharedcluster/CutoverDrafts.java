@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps that move the clients' bootstrap lists to the new brokers. Pure. */
+/** Builds the plan steps that move the clients' bootstrap lists to the new brokers. */
 final class CutoverDrafts {
 
-    /** Twice as long as clients know by default what they were told of a cluster ({@code metadata.max.age.ms}). */
+    /** Twice the default time for which clients cache cluster metadata ({@code metadata.max.age.ms}). */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
     private static final Duration AT_ONCE = Duration.ofSeconds(10);
@@ -25,7 +25,10 @@ final class CutoverDrafts {
         return hasJmx(move) ? List.of(name(), leave(move)) : List.of(leave(move));
     }
 
-    /** The quota stays until the old brokers have stopped, because the check before that needs their request counters. */
+    /**
+     * Returns the step that removes Convoy's client quota. It runs after the old brokers have stopped, because the
+     * check before that needs their request counters.
+     */
     static Optional<StepDraft> afterRetirement(SharedClusterMigration move) {
         return hasJmx(move) ? Optional.of(forget()) : Optional.empty();
     }

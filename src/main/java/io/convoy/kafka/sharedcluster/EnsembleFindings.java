@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that the inventory names the ensemble that the brokers use, and that new servers can join it as ordered. Pure. */
+/**
+ * Checks that the inventory names the ZooKeeper ensemble that the brokers use, and that the new servers can join it as
+ * planned.
+ */
 final class EnsembleFindings {
 
     private static final String CONNECT = "zookeeper.connect";
@@ -39,8 +42,9 @@ final class EnsembleFindings {
     }
 
     /**
-     * Compares what the servers hold, not their names: brokers may know the same ensemble by other names, or by other members. A copy
-     * that an earlier move left behind has the cluster's id, but no session of its brokers.
+     * Checks that the inventory's servers are the brokers' ensemble. It compares their data, not their names, because
+     * brokers may reach the same ensemble by other names or members. A copy left by an earlier migration has the
+     * cluster's id but no broker sessions.
      */
     private static Optional<Finding> otherEnsemble(SharedClusterMigration move, MetadataServers servers) {
         List<String> strangers = move.observed().stream()
@@ -95,7 +99,10 @@ final class EnsembleFindings {
         return LOOPBACK.matcher(host).matches();
     }
 
-    /** All new servers get the same quorum and election ports, those of the first old server. */
+    /**
+     * Checks that each new server has its own host, because all of them get the quorum and election ports of the first
+     * old server.
+     */
     private static Optional<Finding> sharedHosts(MetadataServers servers) {
         Set<String> taken =
                 servers.sources().stream().map(Endpoint::host).collect(Collectors.toCollection(HashSet::new));

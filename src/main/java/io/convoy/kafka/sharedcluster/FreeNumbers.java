@@ -5,10 +5,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Numbers for nodes that come to a cluster: behind all that its brokers and controllers have or had, so that nobody takes a new node
- * for an old one.
+ * Allocates ids for new nodes above every id that the cluster's brokers and controllers have or had, so that a new node
+ * is never mistaken for an old one.
  *
- * @param highest that a broker may have; Kafka with ZooKeeper keeps those above {@code reserved.broker.max.id} for itself
+ * @param maxId the highest id that a broker may have; Kafka with ZooKeeper reserves the ids above {@code
+ *     reserved.broker.max.id}
  */
 record FreeNumbers(Set<Integer> taken, int highest) {
 
@@ -16,7 +17,10 @@ record FreeNumbers(Set<Integer> taken, int highest) {
         taken = Set.copyOf(taken);
     }
 
-    /** So many; the lowest free ones where there are not enough behind the others. */
+    /**
+     * Returns {@code count} unused ids above the highest used id. If there are too few of those, returns the lowest
+     * unused ids.
+     */
     List<Integer> next(int count) {
         int last = taken.stream().mapToInt(id -> id).max().orElse(0);
         int first = last <= highest - count ? last + 1 : 1;

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The versions and settings with which new brokers cannot join the source's cluster. */
+/**
+ * Produces plan findings about the versions and settings that would keep new brokers from joining the source cluster.
+ */
 final class JoiningFindings {
 
     private static final String VERSION = "target.version";
@@ -66,7 +68,10 @@ final class JoiningFindings {
                         + " after the move."));
     }
 
-    /** Earlier releases of Convoy discovered the pinned protocol version instead of the software's. */
+    /**
+     * Warns if the inventory's version differs from the running one. Earlier releases of Convoy discovered the pinned
+     * protocol version instead of the software version.
+     */
     private static Optional<Finding> ofInventoryVersion(SharedClusterMigration move) {
         String listed = move.nodes().cluster().version();
         return move.inherited()

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a plan relies on. Topics are none: they come and go all day, and the move sees at every look which there are. */
+/**
+ * Builds and reads the facts on which a Kafka plan depends. Topics are not among them, because they change constantly
+ * and the migration lists them again at every poll.
+ */
 public final class KafkaFacts {
 
     private static final String BROKER = "broker.";
@@ -59,7 +62,7 @@ public final class KafkaFacts {
         return facts;
     }
 
-    /** Whether the plan was made from a cluster that answered. */
+    /** Returns whether the plan was made from a running cluster, rather than from the inventory alone. */
     public static boolean haveSeenTheCluster(List<Fact> facts) {
         return facts.stream()
                 .anyMatch(fact -> fact.name().equals("observed") && fact.value().equals("yes"));
@@ -72,7 +75,7 @@ public final class KafkaFacts {
                 .findFirst();
     }
 
-    /** The rack of each old broker that was seen. */
+    /** Returns the rack of each old broker that was observed, by broker id. */
     public static Map<Integer, String> racks(List<Fact> facts) {
         return facts.stream()
                 .filter(fact -> fact.name().startsWith(BROKER))
@@ -85,7 +88,10 @@ public final class KafkaFacts {
         return rack.orElse("no rack");
     }
 
-    /** What a move between two clusters relies on: who is there, and where it goes. */
+    /**
+     * Returns the facts of a two-cluster migration: the target nodes, the MirrorMaker workers, and the source's cluster
+     * id and broker count.
+     */
     public static List<Fact> of(TwoClusterMigration move) {
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("observed", move.seen().isPresent() ? "yes" : "no", Weight.BINDING));

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a planner says of a cluster as it found it. Pure. */
+/** Collects all plan findings of the shared-cluster strategy. */
 final class KafkaFindings {
 
     private KafkaFindings() {}
@@ -23,7 +23,7 @@ final class KafkaFindings {
         if (move.observed().isEmpty()) {
             findings.add(AccessFindings.unseen(move.nodes(), move.shutOut()));
         }
-        // Whatever else is in the way of brokers that cannot join does not matter.
+        // If new brokers cannot join or the cluster cannot be read, the other findings are irrelevant.
         return findings.isEmpty() ? ofOwnBrokers(move, move.observed().orElseThrow(), preview) : findings;
     }
 
@@ -111,7 +111,10 @@ final class KafkaFindings {
                 "Make sure that no client reads it, that it is not compacted, and that it has several partitions.");
     }
 
-    /** At this rate it would copy for ever, and hold the cluster in a reassignment all the time. */
+    /**
+     * Blocks a throttle that is not above a partition's write rate, because the copy would never finish and the
+     * reassignment would never end.
+     */
     private static List<Finding> ofThrottle(SharedClusterMigration move) {
         List<PartitionId> outrunning =
                 move.throttle().map(rate -> move.traffic().outrunning(rate)).orElse(List.of());

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
-/** What reviewers of a plan see of its cluster. */
+/** Builds the overview of a Kafka cluster that is shown to a plan's reviewers. */
 public final class KafkaOverview {
 
     private KafkaOverview() {}

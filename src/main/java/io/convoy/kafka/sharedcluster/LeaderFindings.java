@@ -5,7 +5,7 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.List;
 import java.util.Map;
 
-/** What a planner says of a controller that elects leaders by itself. Pure. */
+/** Produces the plan finding about the controller's automatic preferred-leader elections. */
 final class LeaderFindings {
 
     private static final String BY_ITSELF = "auto.leader.rebalance.enable";
@@ -13,7 +13,10 @@ final class LeaderFindings {
 
     private LeaderFindings() {}
 
-    /** The active controller's file decides; what brokers that are no controllers say is then a guess, and so is Kafka's default. */
+    /**
+     * Returns a note unless automatic elections are disabled. The active controller's configuration decides, so a value
+     * from another broker, or Kafka's default, is only an estimate.
+     */
     static List<Finding> of(SharedClusterMigration move) {
         Map<String, String> settings = move.inherited().settings();
         return settings.isEmpty() || "false".equals(settings.get(BY_ITSELF))

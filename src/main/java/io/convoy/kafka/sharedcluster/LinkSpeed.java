@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What copies get through between old and new brokers. A connection carries one buffer each round trip, so that over a long way
- * Kafka's usual buffers decide, and not the line. Pure.
+ * Estimates the copy throughput between old and new brokers. A connection carries one socket buffer per round trip, so
+ * over a long distance Kafka's default buffers limit the throughput, not the bandwidth.
  */
 record LinkSpeed(SharedClusterMigration move) {
 
-    /** Of a broker that nothing holds up: half of what a line of a gigabit carries. */
+    /** The assumed bytes per second of an unconstrained broker: about half of a gigabit link. */
     private static final long USUAL = ByteSize.parse("50MiB").bytes();
 
-    /** The system's own buffers grow with the way, up to this on Linux unless told otherwise. */
+    /** The size up to which Linux grows a socket buffer automatically by default. */
     private static final long GROWN = ByteSize.parse("4MiB").bytes();
 
     private static final long MOST_FETCHED = ByteSize.parse("16MiB").bytes();
@@ -31,7 +31,7 @@ record LinkSpeed(SharedClusterMigration move) {
     private static final String FETCHERS = "num.replica.fetchers";
     private static final String FETCHED = "replica.fetch.max.bytes";
 
-    /** What one broker sends or receives of all copies a second. */
+    /** Returns the rates at which one broker sends or receives all its copies. */
     CopyRates rates() {
         return new CopyRates(Math.min(wanted(), carried(buffer())), USUAL);
     }
@@ -48,7 +48,10 @@ record LinkSpeed(SharedClusterMigration move) {
         return set < 0 ? GROWN : set;
     }
 
-    /** By as many connections as a broker copies partitions. */
+    /**
+     * Returns the bytes per second that this buffer size allows, with one connection for each partition that a broker
+     * copies at a time.
+     */
     private long carried(long buffer) {
         return way().map(trip -> SharedClusterPlan.BATCH * buffer * 1_000_000_000L / trip.toNanos())
                 .orElse(Long.MAX_VALUE);
@@ -58,7 +61,10 @@ record LinkSpeed(SharedClusterMigration move) {
         return move.roundTrip().filter(trip -> trip.compareTo(FAR) >= 0);
     }
 
-    /** What new brokers need to copy from afar. */
+    /**
+     * Returns the settings that new brokers need to copy over a long distance; empty if the round trip is short or
+     * unknown.
+     */
     Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>();
         way().ifPresent(trip -> {
@@ -79,7 +85,7 @@ record LinkSpeed(SharedClusterMigration move) {
                         move.inherited().settings().getOrDefault(key, "0").strip()));
     }
 
-    /** Where the old brokers' buffers hold the copies up. */
+    /** Returns a warning if the old brokers' send buffers limit the copy rate. */
     Optional<Finding> finding(CopyTime copies) {
         CopyRates better = new CopyRates(Math.min(wanted(), carried(GROWN)), USUAL);
         Duration now = copies.at(rates());

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a planner says of who keeps a cluster's metadata. Pure. */
+/** Produces plan findings about the KRaft quorum or the ZooKeeper ensemble that keeps a cluster's metadata. */
 final class MetadataFindings {
 
     private static final String PLACE = "metadata";

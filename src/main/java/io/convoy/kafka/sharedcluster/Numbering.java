@@ -12,21 +12,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** By which numbers the cluster will know the nodes that come. One that has joined already keeps its own. Pure. */
+/**
+ * Assigns node ids to the new brokers and controllers of a shared cluster. A node that has already joined keeps its id.
+ */
 record Numbering(SharedClusterMigration move) {
 
     private static final String GENERATED = "broker.id.generation.enable";
     private static final String RESERVED = "reserved.broker.max.id";
 
-    /** What Kafka reserves unless told otherwise: numbers that it gives to brokers itself lie above it. */
+    /** Kafka's default for {@code reserved.broker.max.id}. The ids that Kafka generates itself lie above it. */
     private static final String USUALLY_RESERVED = "1000";
 
-    /** In the inventory's order. */
+    /** Returns the new brokers with their ids, in the inventory's order. */
     List<PlannedNode> brokers() {
         return all().subList(0, move.nodes().target().size());
     }
 
-    /** Those that are no brokers. */
+    /** Returns the new dedicated controllers with their ids. */
     List<PlannedNode> controllers() {
         List<PlannedNode> all = all();
         return all.subList(move.nodes().target().size(), all.size());
@@ -51,7 +53,10 @@ record Numbering(SharedClusterMigration move) {
                 .findFirst());
     }
 
-    /** Also by brokers that are down, and by those that have gone and of which the quorum still knows. */
+    /**
+     * Returns the ids in use, including those of brokers that are down and of removed nodes that the quorum still
+     * knows.
+     */
     private Set<Integer> taken() {
         Set<Integer> taken = new HashSet<>(move.registered());
         move.observed()

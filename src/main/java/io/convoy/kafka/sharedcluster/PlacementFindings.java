@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/** What a planner says of where replicas are and where they go: health, racks, room. Pure. */
+/** Produces plan findings about replica placement: partition health, racks and disk space. */
 final class PlacementFindings {
 
     private PlacementFindings() {}

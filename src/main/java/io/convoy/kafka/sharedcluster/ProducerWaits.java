@@ -5,10 +5,11 @@ import io.convoy.plan.model.Finding;
 import java.util.Optional;
 
 /**
- * How long producers will wait while leaders change, by what the old brokers' file says: in-sync followers there hold each
- * acknowledgement up until they have found the new leader. The figures are of {@code LinkBenchmark} and {@code SharedClusterMoveIT}.
+ * Estimates from the old brokers' settings how long producers will wait while leaders change. In-sync followers on
+ * those brokers delay each acknowledgement until they have found the new leader. The figures come from {@code
+ * LinkBenchmark} and {@code SharedClusterMoveIT}.
  *
- * @param backoffMillis that an old broker takes before it asks a changed leader again
+ * @param backoffMillis the time that an old broker waits before it fetches again after a leader change
  */
 record ProducerWaits(int backoffMillis, int fetchWaitMillis) {
 
@@ -29,7 +30,7 @@ record ProducerWaits(int backoffMillis, int fetchWaitMillis) {
         return backoffMillis <= BrokerSettings.BACKOFF_MILLIS && fetchWaitMillis <= BrokerSettings.FETCH_WAIT_MILLIS;
     }
 
-    /** For the step that moves partitions. */
+    /** Returns the phrase about producer waits for the description of the step that moves partitions. */
     String words() {
         return areShort()
                 ? "keep producers' longest wait near half a second"

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How an ensemble that serves nobody else hands its votes over, and its old servers stop. Pure. */
+/**
+ * Builds the plan steps that transfer the votes of an unshared ZooKeeper ensemble to the new servers and stop the old
+ * servers.
+ */
 final class PromotionDrafts {
 
     private static final Duration PER_NODE = Duration.ofMinutes(1);

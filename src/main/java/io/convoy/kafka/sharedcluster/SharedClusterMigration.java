@@ -25,16 +25,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a plan is made for: brokers come into a cluster, take everything over, and the old ones go.
+ * The inputs for planning a migration in which new brokers join a cluster, take over its partitions, and the old
+ * brokers leave.
  *
- * @param observed the running cluster; empty where nobody could look at it
- * @param quorum its controllers; empty too where its metadata is in ZooKeeper
- * @param zookeeper where its metadata is and goes; empty where it has controllers of its own, and where nobody could look
- * @param inherited what the file of an old broker's configuration says
- * @param traffic how fast clients write to it, as far as that is known
- * @param registered numbers of all brokers that the cluster has ever registered and not forgotten, as far as they are known
- * @param shutOut why nobody could look at it, where that takes a person to change
- * @param roundTrip between old and new brokers, where it could be measured
+ * @param observed the state of the running cluster; empty if it could not be read
+ * @param quorum the controller quorum; empty if the cluster uses ZooKeeper or could not be read
+ * @param zookeeper the old and the new ZooKeeper servers; empty if the cluster uses KRaft or could not be read
+ * @param sourceConfiguration the configuration of an old broker
+ * @param traffic the known client traffic
+ * @param registeredIds the known ids of all registered brokers, including those that are down
+ * @param accessFailure the reason why the cluster could not be read, if an operator has to fix it
+ * @param roundTrip the round-trip time between old and new brokers, if it could be measured
  */
 public record SharedClusterMigration(
         MovingNodes nodes,
@@ -61,7 +62,7 @@ public record SharedClusterMigration(
         this(nodes, observed, quorum, zookeeper, inherited, traffic, Set.of(), Optional.empty(), Optional.empty());
     }
 
-    /** A move of which nothing but the inventory is known. */
+    /** Creates a migration for a cluster that could not be read, from the inventory alone. */
     public static SharedClusterMigration unobserved(Cluster cluster, Optional<String> shutOut) {
         return new SharedClusterMigration(
                 MovingNodes.of(cluster),
@@ -75,7 +76,7 @@ public record SharedClusterMigration(
                 Optional.empty());
     }
 
-    /** A move of a cluster that can be looked at, with as much as its facts need. */
+    /** Creates a migration from the cluster's state, with only as much detail as the plan's facts need. */
     public static SharedClusterMigration observed(MovingNodes nodes, KafkaView view, Optional<Quorum> quorum) {
         return new SharedClusterMigration(
                 nodes,
@@ -86,7 +87,7 @@ public record SharedClusterMigration(
                 Traffic.UNKNOWN);
     }
 
-    /** The same with what its steps need too; asks every partition how fast it grows. */
+    /** Returns a copy with the details that the plan's steps need. This reads the write rate of every partition. */
     public SharedClusterMigration surveyed(LiveCluster live, Instant now) {
         BrokerFile file = BrokerFile.ofFirst(
                 live.brokerFiles(sourceIds().stream().map(BrokerId::new).toList()));
@@ -103,7 +104,7 @@ public record SharedClusterMigration(
                 RoundTrip.between(nodes));
     }
 
-    /** The old brokers, by the numbers that the cluster knows them by; those that are down are missing. */
+    /** Returns the live old brokers, with the ids that the cluster reports. */
     List<PlannedBroker> sources() {
         List<PlannedBroker> brokers = new ArrayList<>();
         for (PlannedNode node : nodes.sources()) {
@@ -112,7 +113,7 @@ public record SharedClusterMigration(
         return brokers;
     }
 
-    /** The new brokers, in the inventory's order. */
+    /** Returns the new brokers, in the inventory's order. */
     List<PlannedBroker> destinations() {
         return numbered().stream()
                 .map(node -> new PlannedBroker(
@@ -122,24 +123,24 @@ public record SharedClusterMigration(
                 .toList();
     }
 
-    /** Whether its brokers tell Kafka their racks: all have to, or none. */
+    /** Returns whether the new brokers get a {@code broker.rack}. Kafka requires racks on all brokers or on none. */
     boolean hasRacks() {
         return observed.isEmpty()
                 || sources().isEmpty()
                 || sources().stream().anyMatch(broker -> broker.rack().isPresent());
     }
 
-    /** Nodes of the source that the inventory names, and at whose addresses no broker is alive. */
+    /** Returns the inventory's source nodes at whose address no broker is live. */
     List<PlannedNode> down() {
         return nodes.sources().stream().filter(node -> at(node).isEmpty()).toList();
     }
 
-    /** The new nodes with their numbers, as they are to be provisioned. */
+    /** Returns the new broker nodes with their ids, ready to be provisioned. */
     List<PlannedNode> numbered() {
         return new Numbering(this).brokers();
     }
 
-    /** The old nodes with the numbers by which the cluster knows them; one that is down has none. */
+    /** Returns the old nodes with their broker ids. A node that is down has no id. */
     List<PlannedNode> numberedSources() {
         return nodes.sources().stream()
                 .map(node ->
@@ -155,17 +156,17 @@ public record SharedClusterMigration(
         return destinations().stream().map(PlannedBroker::id).toList();
     }
 
-    /** Bytes a second that each broker may spend on copies over the link. */
+    /** Returns the bytes per second that each broker may use for copies between source and destination. */
     Optional<Long> throttle() {
         return nodes.cluster().target().flatMap(target -> target.throttle()).map(ByteSize::bytes);
     }
 
-    /** Where Convoy writes records of its own to feel what producers feel. */
+    /** Returns the topic to which Convoy writes its own records to measure producer latency. */
     Optional<String> canaryTopic() {
         return nodes.cluster().target().flatMap(target -> target.canaryTopic());
     }
 
-    /** Live brokers that are neither source nor destination. */
+    /** Describes the live brokers that belong to neither the source nor the destination. */
     List<String> strangers() {
         Set<String> known = Stream.concat(nodes.sources().stream(), nodes.target().stream())
                 .flatMap(node -> node.address().stream())

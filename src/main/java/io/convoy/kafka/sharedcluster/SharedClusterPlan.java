@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a cluster moves as a shared cluster: new brokers join it, take over the partitions, and the old ones leave; who keeps the
- * metadata, controllers or ZooKeeper, moves with them. The order of records and the offsets of groups stay as they are, because it is one cluster all the time. Pure.
+ * Builds the plan of the shared-cluster strategy: new brokers join the cluster and take over the partitions, and the
+ * old brokers leave. The controllers or ZooKeeper servers are replaced too. Record order and group offsets are
+ * preserved, because it remains one cluster throughout.
  */
 public final class SharedClusterPlan {
 
@@ -38,7 +39,7 @@ public final class SharedClusterPlan {
     private static final Duration PEOPLE_AT_MOST = Duration.ofDays(7);
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
-    /** How many partitions a broker copies at a time. */
+    /** The number of partitions that a broker copies at a time. */
     public static final int BATCH = 3;
 
     private SharedClusterPlan() {}
@@ -56,7 +57,7 @@ public final class SharedClusterPlan {
         return plan.with(KafkaOverview.of(move.nodes(), move.observed()));
     }
 
-    /** What is in the way of the move as things are, in the words of the plan's blockers. */
+    /** Returns the current blockers of the migration, with the same text as the plan's blocking findings. */
     public static List<Objection> objections(SharedClusterMigration move) {
         return KafkaFindings.of(move, preview(move)).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -74,7 +75,11 @@ public final class SharedClusterPlan {
                         move.traffic()));
     }
 
-    /** @param copying how long partitions are expected to move */
+    /**
+     * Builds all steps in order.
+     *
+     * @param copyDuration the expected duration of the step that moves partitions
+     */
     private static List<StepDraft> drafts(SharedClusterMigration move, Duration copying) {
         List<StepDraft> drafts = new ArrayList<>(List.of(check(move)));
         move.zookeeper().ifPresent(servers -> drafts.addAll(ZooKeeperDrafts.observers(move, servers)));
@@ -181,7 +186,10 @@ public final class SharedClusterPlan {
                 + " Copies between the new brokers are not throttled.";
     }
 
-    /** Of a cluster that nobody has seen, as if all its brokers held and sent as much. */
+    /**
+     * Estimates how long moving the partitions takes. Without a trial plan, it assumes that the inventory's data size
+     * is spread evenly over the new brokers.
+     */
     private static Duration duration(SharedClusterMigration move, Optional<ReassignmentPreview> preview) {
         CopyTime copies = preview.flatMap(ReassignmentPreview::copies).orElseGet(() -> {
             long all = move.nodes().cluster().dataSize().map(ByteSize::bytes).orElse(0L);

@@ -11,17 +11,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who votes in the quorum before a move and after it: brokers, or controllers of their own. Pure. */
+/** The voters of a KRaft quorum before and after a migration. They are either brokers or dedicated controllers. */
 record VoterChange(SharedClusterMigration move, Quorum quorum) {
 
     static final String JOINS_BY_ITSELF = "controller.quorum.auto.join.enable";
 
-    /** New controllers that are no brokers. */
+    /** Returns the new controllers that are not brokers, with their ids. */
     List<PlannedNode> apart() {
         return new Numbering(move).controllers();
     }
 
-    /** The new nodes that get a vote: dedicated controllers where the inventory names any, otherwise brokers. */
+    /**
+     * Returns the new nodes that get a vote: the dedicated controllers if the inventory names any, and otherwise
+     * brokers.
+     */
     List<PlannedNode> newVoters() {
         return Voters.choose(apart().isEmpty() ? move.numbered() : apart(), Voters.MOST);
     }
@@ -30,7 +33,7 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
         return newVoters().stream().flatMap(node -> node.number().stream()).toList();
     }
 
-    /** All that vote and do not come, whoever they are. */
+    /** Returns the ids of all current voters that are not among the new voters. */
     List<Integer> leaving() {
         List<Integer> coming = coming();
         return quorum.voterIds().stream().filter(id -> !coming.contains(id)).toList();
@@ -40,7 +43,7 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
         return Stream.concat(leaving().stream(), coming().stream()).toList();
     }
 
-    /** Old controllers that are no brokers, with the numbers by which the quorum knows them. */
+    /** Returns the old controllers that are not brokers, with their ids in the quorum. */
     List<PlannedNode> leavingApart() {
         return move.nodes().sourceControllers().stream()
                 .map(node -> number(node).map(node::numbered).orElse(node))
@@ -54,12 +57,12 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
                 .findFirst();
     }
 
-    /** Whether an old broker that has lost its vote would take it back as long as it runs. */
+    /** Returns whether an old node that was removed from the quorum would rejoin it while it runs. */
     boolean returnsByItself() {
         return "true".equals(move.inherited().settings().get(JOINS_BY_ITSELF));
     }
 
-    /** Voters that the inventory does not name, with where they are. */
+    /** Describes the voters that the inventory does not name, each with its host. */
     List<String> strangers() {
         Set<String> named = Stream.of(
                         move.nodes().sources(),

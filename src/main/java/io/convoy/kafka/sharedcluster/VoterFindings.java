@@ -7,7 +7,7 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a planner says of who votes in a KRaft quorum. Pure. */
+/** Produces plan findings about the voters of a KRaft quorum. */
 final class VoterFindings {
 
     private static final String PLACE = "controllers";

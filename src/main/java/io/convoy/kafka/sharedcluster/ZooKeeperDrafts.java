@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How metadata in ZooKeeper moves: servers observe it, and part with it when all brokers are theirs. Pure. */
+/**
+ * Builds the plan steps that migrate ZooKeeper metadata. The new servers join the ensemble as observers, and separate
+ * from the old servers once all brokers use them.
+ */
 final class ZooKeeperDrafts {
 
     private static final Duration PER_NODE = Duration.ofMinutes(1);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What of ZooKeeper's own security keeps its metadata from being moved: found before anything is given up. Pure. */
+/**
+ * Produces blockers for ZooKeeper TLS and ACLs, which would otherwise stop the migration only after the point of no
+ * return.
+ */
 final class ZooKeeperSecurity {
 
     private static final String TLS = "zookeeper.ssl.client.enable";

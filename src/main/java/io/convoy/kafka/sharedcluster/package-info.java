@@ -1,6 +1,6 @@
 /**
- * How new brokers take a cluster over, as a plan: its steps, facts and findings. Its doors are {@link KafkaFacts} and
- * {@link SharedClusterPlan}.
+ * Builds the steps, facts and findings of the shared-cluster strategy. The entry points are {@link KafkaFacts} and
+ * {@link SharedClusterPlanBuilder}.
  */
 @NullMarked
 package io.convoy.kafka.sharedcluster;

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.common.TopicPartition;
 
-/** Asks the brokers that receive a copy how far they are. */
+/** Reads the progress of a throttled copy from the log directories of the receiving brokers. */
 final class CopyLook {
 
     private final Admin admin;
@@ -26,7 +26,10 @@ final class CopyLook {
         this.answers = answers;
     }
 
-    /** How many bytes the new replicas lack together; empty while a broker is down or has not begun with its own. */
+    /**
+     * Returns the total bytes that the new replicas still lack; empty if a receiving broker is down or has not created
+     * its replica yet.
+     */
     OptionalLong lag(ThrottledCopy copy) {
         Set<BrokerId> receiving = copy.receiving();
         if (!copy.alive().containsAll(receiving)) {
@@ -44,7 +47,8 @@ final class CopyLook {
                 if (replica.isEmpty()) {
                     return OptionalLong.empty();
                 }
-                // A follower's own offsetLag is no help: it counts from the high watermark that the follower knows.
+                // The follower's own offsetLag is not usable, because it counts from the high watermark that the
+                // follower knows.
                 lags.add(Math.max(0, partition.size().bytes() - replica.get().size()));
             }
         }

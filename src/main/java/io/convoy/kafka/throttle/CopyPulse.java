@@ -6,16 +6,23 @@ import java.time.Instant;
 import java.util.OptionalLong;
 
 /**
- * How far behind a copy was at some moment, to be remembered and compared with how far it is a beat later. Pure.
+ * The lag of a throttled copy at one moment. It is stored and compared with the next sample to see whether the copy
+ * advances.
  *
- * @param lag bytes that the new replicas lacked, where that could be seen
+ * @param lag the bytes that the new replicas lacked; empty if that could not be read
  */
 public record CopyPulse(Instant at, OptionalLong lag) {
 
-    /** Longer than the eleven seconds over which brokers measure a rate: a copy uses these up at once, and then stands still. */
+    /**
+     * The interval is longer than the eleven-second window over which brokers measure a rate, because a copy uses the
+     * window's quota at once and then pauses.
+     */
     static final Duration BEAT = Duration.ofSeconds(15);
 
-    /** The same when other copies have joined in: how much is lacked says nothing about the others any more. */
+    /**
+     * Returns the sample without its lag. Used when more copies have started, because the total lag is then no longer
+     * comparable.
+     */
     public CopyPulse joined() {
         return new CopyPulse(at, OptionalLong.empty());
     }

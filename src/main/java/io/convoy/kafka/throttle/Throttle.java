@@ -17,11 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a run has set on a cluster to throttle its copies, so that whoever comes after it can take away exactly that. Pure.
+ * The replication throttle that a run has set on a cluster. It records exactly what Convoy added, so that any instance
+ * can remove it later.
  *
- * @param rate bytes a second that each broker concerned sends, and receives, at most
- * @param entries its own entries in lists of topics
- * @param before the rates of the brokers concerned, as they were
+ * @param bytesPerSecond the maximum rate at which each affected broker sends and receives
+ * @param entries the entries that Convoy added to the topics' throttled-replica lists
+ * @param originalRates the rate settings that the affected brokers had before
  */
 record Throttle(
         RunId run,
@@ -34,12 +35,17 @@ record Throttle(
     Throttle {
         TreeMap<ThrottleSetting, List<String>> copy = new TreeMap<>(entries);
         copy.replaceAll((list, own) -> List.copyOf(own));
-        // What is known to be sorted is copied without comparing.
+        // A sorted map is copied in linear time, without comparing its keys.
         entries = Collections.unmodifiableSortedMap(copy);
         before = Collections.unmodifiableMap(new TreeMap<>(before));
     }
 
-    /** @param others what is set by others; of a broker that cannot be asked nothing is changed */
+    /**
+     * Creates the throttle for these lists.
+     *
+     * @param externalSettings the settings that Convoy did not make; a broker that is missing from them is down and is
+     *     left unchanged
+     */
     static Throttle of(RunId run, long rate, ThrottleLists lists, ThrottleSettings others) {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
         lists.entries().forEach((list, wanted) -> {
@@ -59,7 +65,7 @@ record Throttle(
                 : wanted.stream().filter(entry -> !others.contains(entry)).toList();
     }
 
-    /** What would be set without it. */
+    /** Returns the given settings as they would be without this throttle. */
     ThrottleSettings without(ThrottleSettings seen) {
         Map<ThrottleSetting, Optional<String>> others = new TreeMap<>(seen.values());
         entries.forEach(
@@ -73,7 +79,7 @@ record Throttle(
                 entries.stream().filter(entry -> !own.contains(entry)).toList());
     }
 
-    /** What is set with it, beside what others have set. */
+    /** Returns the external settings with this throttle added. */
     ThrottleSettings with(ThrottleSettings others) {
         Map<ThrottleSetting, Optional<String>> all = new TreeMap<>(others.values());
         entries.forEach((list, own) -> all.put(list, with(own, others.entries(list))));
@@ -87,7 +93,10 @@ record Throttle(
         return ThrottleSettings.list(all);
     }
 
-    /** Both together, at this one's rate: what may be set while one of them comes in the place of the other. */
+    /**
+     * Returns the union of both throttles, at this throttle's rate. It covers everything that may be set while one
+     * replaces the other.
+     */
     Throttle and(Throttle other) {
         Map<ThrottleSetting, List<String>> both = new TreeMap<>(entries);
         other.entries.forEach((list, theirs) -> both.merge(list, theirs, Throttle::joined));
@@ -100,7 +109,10 @@ record Throttle(
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 
-    /** Whether all of these were throttled when it was set; what others have in their lists need not be in its own. */
+    /**
+     * Returns whether this throttle already covers all replicas and brokers of the lists. A topic list in which Convoy
+     * has no entries counts as covered by external entries.
+     */
     boolean covers(ThrottleLists lists) {
         return before.keySet().containsAll(lists.rates())
                 && lists.entries().entrySet().stream()
@@ -109,7 +121,7 @@ record Throttle(
                                         .containsAll(list.getValue()));
     }
 
-    /** Whom it is for. */
+    /** Returns the replicas and brokers that this throttle applies to. */
     ThrottleLists lists() {
         return new ThrottleLists(
                 ofTopics(ThrottleSetting.SENDING), ofTopics(ThrottleSetting.RECEIVING), before.keySet());
@@ -125,7 +137,7 @@ record Throttle(
         return lists;
     }
 
-    /** The part of it that is set in such places. */
+    /** Returns the part of this throttle whose settings match the condition. */
     Throttle where(Predicate<ThrottleSetting> place) {
         Map<ThrottleSetting, List<String>> lists = new TreeMap<>(entries);
         lists.keySet().removeIf(place.negate());
@@ -144,7 +156,7 @@ record Throttle(
         return before.keySet().stream().map(ThrottleSetting::name).distinct().toList();
     }
 
-    /** Whether it is there for the copy that this partition is in: for who sends it, or who gets it. */
+    /** Returns whether the partition is being copied and this throttle lists its leader or one of its new replicas. */
     boolean isFor(PartitionState partition) {
         Replicas replicas = partition.replicas();
         return !replicas.adding().isEmpty()

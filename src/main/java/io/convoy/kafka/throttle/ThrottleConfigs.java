@@ -24,10 +24,10 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Reads and writes what throttles replication in a running cluster. */
+/** Reads and writes the replication throttle settings of a running cluster. */
 final class ThrottleConfigs {
 
-    /** Set for this very topic or broker, and not for all of them. */
+    /** The configuration sources that apply to one topic or broker, as opposed to a cluster-wide default. */
     private static final Set<ConfigSource> OWN =
             Set.of(ConfigSource.DYNAMIC_TOPIC_CONFIG, ConfigSource.DYNAMIC_BROKER_CONFIG);
 
@@ -39,7 +39,10 @@ final class ThrottleConfigs {
         this.answers = answers;
     }
 
-    /** A topic that is gone has nothing set; a broker answers for itself only, so one that is down cannot be asked. */
+    /**
+     * Reads the settings. A deleted topic has no values. The settings of a broker that is down are omitted, because
+     * only the broker itself can report them.
+     */
     ThrottleSettings read(Collection<ThrottleSetting> wanted, KafkaView view) {
         Set<String> alive = view.brokers().stream()
                 .map(LiveBroker::id)
@@ -71,7 +74,7 @@ final class ThrottleConfigs {
                 .map(ConfigEntry::value);
     }
 
-    /** Sets what has a value and unsets what has none; nobody needs to be told of a topic that is gone. */
+    /** Sets each setting that has a value and deletes the others. Deleted topics are ignored. */
     void write(Map<ThrottleSetting, Optional<String>> changes) {
         Map<ConfigResource, Collection<AlterConfigOp>> operations = new HashMap<>();
         changes.forEach((setting, value) -> operations

@@ -13,12 +13,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Whom to throttle while partitions are copied: the leaders that send and the replicas that are new, partition by partition, and never
- * {@code *}, so that no other replication slows down. What the brokers of the destination copy from each other is not in it.
+ * The replicas and brokers to throttle while partitions are copied: the sending leaders and the new replicas, listed by
+ * partition. The wildcard {@code *} is never used, so that other replication is not slowed down. Copies within the
+ * destination are not included.
  *
- * @param leaders entries of {@link ThrottleSetting#SENDING} by topic
- * @param followers entries of {@link ThrottleSetting#RECEIVING} by topic
- * @param rates the rates of the brokers that send and receive
+ * @param leaders the entries of {@link ThrottleSetting#LEADER_REPLICAS} by topic
+ * @param followers the entries of {@link ThrottleSetting#FOLLOWER_REPLICAS} by topic
+ * @param rates the rate settings of the sending and receiving brokers
  */
 public record ThrottleLists(
         Map<String, List<String>> leaders, Map<String, List<String>> followers, Set<ThrottleSetting> rates) {
@@ -30,10 +31,10 @@ public record ThrottleLists(
     }
 
     /**
-     * Names both ends of every copy.
+     * Lists the sender and the receivers of every copy in a batch.
      *
-     * @param batch what is being reassigned, or about to be
-     * @param partitions as they are seen, at least those of the batch
+     * @param batch the assignment that is being applied, or is about to be
+     * @param partitions the current state of at least the batch's partitions
      */
     public static ThrottleLists of(Assignment batch, Collection<PartitionState> partitions) {
         Map<String, TreeSet<Entry>> leaders = new TreeMap<>();
@@ -55,7 +56,7 @@ public record ThrottleLists(
         return new ThrottleLists(written(leaders), written(followers), rates);
     }
 
-    /** Both together. */
+    /** Returns the union of both lists. */
     ThrottleLists and(ThrottleLists others) {
         Set<ThrottleSetting> all = new TreeSet<>(rates);
         all.addAll(others.rates);
@@ -71,12 +72,12 @@ public record ThrottleLists(
         return both;
     }
 
-    /** Whether nothing is copied. */
+    /** Returns whether no replica is copied. */
     public boolean isEmpty() {
         return followers.isEmpty();
     }
 
-    /** By the setting that they belong to. */
+    /** Returns the list entries by the topic setting to which they belong. */
     Map<ThrottleSetting, List<String>> entries() {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
         leaders.forEach((topic, list) -> entries.put(ThrottleSetting.ofTopic(topic, ThrottleSetting.SENDING), list));
@@ -85,7 +86,7 @@ public record ThrottleLists(
         return entries;
     }
 
-    /** Everything that it is about. */
+    /** Returns all affected topic and broker settings. */
     Set<ThrottleSetting> settings() {
         Set<ThrottleSetting> all = new TreeSet<>(rates);
         all.addAll(entries().keySet());

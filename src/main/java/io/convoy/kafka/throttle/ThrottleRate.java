@@ -1,18 +1,19 @@
 package io.convoy.kafka.throttle;
 
 /**
- * How fast a throttled copy may go, adapted to what the cluster can spare. Pure.
+ * The rate of a throttled copy, adapted to the cluster's spare capacity.
  *
  * <ol>
- *   <li>While partitions lag that are not being copied, it is halved, down to a sixteenth of the plan's rate.
- *   <li>While the copy does not advance at all, clients write as fast as it copies: it is raised, to twice the plan's rate.
- *   <li>Else it goes back to the plan's rate by a quarter at a time.
+ * <li>While partitions that are not being copied lag, the rate is halved, down to a sixteenth of the planned rate.
+ * <li>While the copy does not advance because clients write as fast as it copies, the rate is raised, up to twice the
+ * planned rate.
+ * <li>Otherwise a lowered rate returns to the planned rate in steps of a quarter.
  * </ol>
  *
- * <p>A change by less than a tenth is none.
+ * <p>A change of less than a tenth is skipped.
  *
- * @param planned the plan's rate in bytes a second
- * @param now the present one
+ * @param planned the plan's rate in bytes per second
+ * @param current the current rate in bytes per second
  */
 record ThrottleRate(long planned, long now) {
 
@@ -28,14 +29,17 @@ record ThrottleRate(long planned, long now) {
         }
     }
 
-    /** What is felt of a copy after it has gone on for a while. */
+    /** The condition of a copy, as observed over one sample interval. */
     enum Felt {
         OTHERS_LAG,
         COPY_STANDS_STILL,
         ALL_IS_WELL
     }
 
-    /** Where the next copy begins: what was lowered stays so, what was raised for one is not for another. */
+    /**
+     * Returns the starting rate of the next copy. A lowered rate is kept, but a raised rate returns to the planned
+     * rate.
+     */
     ThrottleRate forNextCopy() {
         return new ThrottleRate(planned, Math.min(planned, now));
     }

@@ -5,10 +5,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * How far the removal of a throttle has come.
+ * The progress of removing a throttle.
  *
- * @param standing what was read back and is still set
- * @param down brokers that keep a rate which nothing is subject to any more, until they are back
+ * @param remainingSettings the settings that were read back and are still set
+ * @param downBrokers the brokers that are down and keep their rate setting until they return; it no longer applies to
+ *     any replica
  */
 public record ThrottleRemoval(Collection<ThrottleSetting> standing, List<String> down) {
 
@@ -19,7 +20,7 @@ public record ThrottleRemoval(Collection<ThrottleSetting> standing, List<String>
         down = List.copyOf(down);
     }
 
-    /** Whether nothing is slowed down by it any more. */
+    /** Returns whether the throttle no longer slows down any replica. */
     public boolean isDone() {
         return standing.isEmpty();
     }

@@ -7,7 +7,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.UUID;
 
-/** A row of {@code kafka_throttle}. */
+/**
+ * A row of {@code kafka_throttle}: the throttle that a run has set on one cluster. The column {@code laid} holds its
+ * settings in the format of {@link ThrottleText}.
+ */
 @Entity
 @Table(name = "kafka_throttle")
 class ThrottleRow {

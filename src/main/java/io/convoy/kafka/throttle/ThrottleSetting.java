@@ -4,25 +4,25 @@ import io.convoy.kafka.model.BrokerId;
 import java.util.Locale;
 
 /**
- * One key in the configuration of a topic or a broker that throttles replication.
+ * Identifies one replication throttle setting of a topic or a broker.
  *
- * @param name the topic's, or the broker's id
+ * @param name the topic name or the broker id
  */
 record ThrottleSetting(Scope scope, String name, String key) implements Comparable<ThrottleSetting> {
 
-    /** Which replicas of a topic are throttled where their leader sends. */
+    /** The topic key that lists the replicas that are throttled when they send as leaders. */
     static final String SENDING = "leader.replication.throttled.replicas";
 
-    /** Which replicas of a topic are throttled where they receive. */
+    /** The topic key that lists the replicas that are throttled when they receive as followers. */
     static final String RECEIVING = "follower.replication.throttled.replicas";
 
-    /** Bytes a second that a broker sends to throttled replicas. */
+    /** The broker key for the bytes per second that its throttled leaders send. */
     static final String SENDING_RATE = "leader.replication.throttled.rate";
 
-    /** Bytes a second that a broker's throttled replicas receive. */
+    /** The broker key for the bytes per second that its throttled followers receive. */
     static final String RECEIVING_RATE = "follower.replication.throttled.rate";
 
-    /** Whose configuration it is in. */
+    /** The kinds of resource to which a setting can belong. */
     enum Scope {
         TOPIC,
         BROKER

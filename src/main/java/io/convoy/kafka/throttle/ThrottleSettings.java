@@ -11,9 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What throttles replication at one moment.
+ * The values of replication throttle settings at one moment.
  *
- * @param values what is set, and empty where nothing is; what could not be asked, because its broker is down, is not in it
+ * @param values the value of each setting, or empty if it is not set; the settings of brokers that are down are missing
+ *     from the map
  */
 record ThrottleSettings(Map<ThrottleSetting, Optional<String>> values) {
 
@@ -29,12 +30,14 @@ record ThrottleSettings(Map<ThrottleSetting, Optional<String>> values) {
         return values.containsKey(setting);
     }
 
-    /** The entries of a topic's list. */
+    /** Returns the entries of a topic's throttled-replica list. */
     List<String> entries(ThrottleSetting list) {
         return value(list).map(ThrottleSettings::parts).orElse(List.of());
     }
 
-    /** What must be set, or unset where it is empty, to come from here to there. */
+    /**
+     * Returns the changes that turn these settings into the target. An empty value means that the setting is deleted.
+     */
     Map<ThrottleSetting, Optional<String>> changesTo(ThrottleSettings other) {
         Map<ThrottleSetting, Optional<String>> changes = new TreeMap<>();
         other.values.forEach((setting, value) -> {
@@ -45,7 +48,7 @@ record ThrottleSettings(Map<ThrottleSetting, Optional<String>> values) {
         return changes;
     }
 
-    /** The order of a list is nobody's business. */
+    /** Compares two values of a setting, ignoring the order of the entries in a topic's list. */
     private static boolean isSame(ThrottleSetting setting, Optional<String> one, Optional<String> other) {
         return setting.isOfTopic()
                 ? one.map(ThrottleSettings::set).equals(other.map(ThrottleSettings::set))

@@ -7,9 +7,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A cluster on which throttles are set and removed, as it was just seen.
+ * The cluster on which a throttle is set or removed, with its latest snapshot.
  *
- * @param begun topics of which copies were begun since
+ * @param startedTopics the topics for which copies were started after the snapshot was taken
  */
 public record ThrottleSite(ClusterName cluster, LiveCluster live, KafkaView view, Set<String> begun) {
 

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Keeps throttles in PostgreSQL; each call is a transaction of its own, so that an intent is safe before its effect. */
+/**
+ * Stores throttles in PostgreSQL. Each call commits its own transaction, so that a throttle is recorded before it is
+ * set on the cluster.
+ */
 @ApplicationScoped
 class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throttles {
 
@@ -58,7 +61,10 @@ class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, Throt
         });
     }
 
-    /** A run may take over what an earlier one has left behind. */
+    /**
+     * Replaces a stored throttle. If a run takes over the throttle of an earlier run, both the removal and the new
+     * throttle are audited.
+     */
     private void replace(ThrottleRow row, Throttle next) {
         Throttle before = row.throttle();
         row.write(next);

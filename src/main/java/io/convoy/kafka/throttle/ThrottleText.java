@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a throttle has set as text, one setting a line: {@code TOPIC orders KEY 0:1,1:2} with its own entries,
- * {@code BROKER 1 KEY 5000000} with the rate that was there before, or {@code BROKER 1 KEY} where there was none.
+ * Formats and parses a throttle as text, with one setting per line: {@code TOPIC orders KEY 0:1,1:2} with Convoy's own
+ * entries, {@code BROKER 1 KEY 5000000} with the broker's original rate, or {@code BROKER 1 KEY} if it had none.
  */
 final class ThrottleText {
 

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The partitions that a throttle is for and that are still being copied. Pure.
+ * The partitions that a throttle applies to and that are still being copied.
  *
- * @param view the cluster that they are in
+ * @param view the snapshot of their cluster
  */
 record ThrottledCopy(List<PartitionState> partitions, KafkaView view) {
 
@@ -45,7 +45,7 @@ record ThrottledCopy(List<PartitionState> partitions, KafkaView view) {
         return view.brokers().stream().map(KafkaView.LiveBroker::id).collect(Collectors.toSet());
     }
 
-    /** Whether a partition that nobody is moving has a replica that lags, on a broker that is alive. */
+    /** Returns whether a partition that is not being reassigned has an out-of-sync replica on a live broker. */
     boolean othersLag() {
         return view.hasLaggingReplicas();
     }

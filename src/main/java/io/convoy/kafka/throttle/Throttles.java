@@ -5,18 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** The throttles that Convoy has set, one a cluster at most; on record before they are set, until they are seen to be gone. */
+/**
+ * Records the throttles that Convoy has set, at most one per cluster. A throttle is recorded before it is set, and
+ * stays recorded until its removal has been verified.
+ */
 public interface Throttles {
 
     Optional<Throttle> on(ClusterName cluster);
 
-    /** Clusters with a throttle. */
+    /** Lists the clusters that have a recorded throttle. */
     List<ClusterName> throttled();
 
     void keep(ClusterName cluster, Throttle throttle);
 
     void forget(ClusterName cluster);
 
-    /** Does the work while nobody else, in whichever Convoy, changes the cluster's throttle; empty at once where somebody does. */
+    /**
+     * Runs the task while holding the cluster's throttle lock, which all instances share. Returns empty immediately if
+     * the lock is already held.
+     */
     <T> Optional<T> alone(ClusterName cluster, Callable<T> work);
 }

@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Sets throttles, keeps them up while their copy goes on, and removes them.
+ * Sets replication throttles, adjusts them while their copies run, and removes them.
  *
  * <ol>
- *   <li>What will be set, and what was there before, is written into {@link Throttles}.
- *   <li>Then it is set on the cluster; what others have set beside it stays.
- *   <li>While the copy goes on, each look sets again what is missing and adapts the rate.
- *   <li>Lists of topics of which nothing moves any more are taken away on the way, so that a look costs no more at the end of a
- *       move than at its beginning.
- *   <li>Afterwards exactly that is taken away, and read back; only then the record of it goes.
+ * <li>The new settings and the original values are recorded in the {@link ThrottleLedger}.
+ * <li>The settings are then applied to the cluster. Entries that Convoy did not add are preserved.
+ * <li>While the copies run, polls restore missing settings and adapt the rate.
+ * <li>The lists of topics that no longer move are removed along the way, so that a poll does not get more expensive as
+ * the migration proceeds.
+ * <li>At the end exactly the recorded settings are removed and read back, and only then is the record deleted.
  * </ol>
  *
- * <p>Each call may be repeated, also after a crash in the middle of it, by any Convoy instance.
+ * <p>Any Convoy instance may repeat any call, even after a crash in the middle of it.
  */
 @Singleton
 public class Throttling {
@@ -33,10 +33,18 @@ public class Throttling {
         this.throttles = throttles;
     }
 
-    /** What is known of a throttled copy after a look, and the pulse with which the next is to be compared. */
+    /**
+     * The state of a throttled copy after a poll.
+     *
+     * @param description the text for the step's progress
+     * @param lagSample the sample with which the next poll is compared
+     */
     public record Tended(String words, Optional<CopyPulse> pulse) {}
 
-    /** Throttles copies that are about to begin, beside those that go on; false where somebody else is at it, and it must not begin. */
+    /**
+     * Throttles copies that are about to start, in addition to the running ones. Returns false if another task holds
+     * the throttle's lock; the copies must not start then.
+     */
     public boolean begin(ThrottleSite site, RunId run, ThrottleLists lists, long planned) {
         return throttles
                 .alone(site.cluster(), () -> {
@@ -50,8 +58,9 @@ public class Throttling {
     }
 
     /**
-     * Only adds to what stands, and asks for nothing else. What a copy needed that has ended stays on record: brokers
-     * show for a while what was set before, and who took away and added in turns would take his own entries for those of others.
+     * Adds to the existing throttle without removing anything. The entries of finished copies stay recorded: brokers
+     * report old values for a while, so alternating removals and additions would make Convoy mistake its own entries
+     * for external ones.
      */
     private ThrottleRate add(ThrottleSite site, RunId run, ThrottleLists lists, Throttle standing, ThrottleRate rate) {
         ThrottleSettings seen = site.live().through(ThrottleConfigs::new).read(lists.settings(), site.view());
@@ -64,7 +73,7 @@ public class Throttling {
         return rate;
     }
 
-    /** The same as {@link #tend} while more copies are to come, for which a throttle stays. */
+    /** Works like {@link #adjustOrRemove}, but keeps an idle throttle because more copies will follow. */
     public Optional<Tended> tendOn(ThrottleSite site, Optional<Long> planned, Optional<CopyPulse> last, Instant now) {
         return throttles
                 .on(site.cluster())
@@ -73,11 +82,11 @@ public class Throttling {
     }
 
     /**
-     * Looks after the copy that goes on under a throttle; a throttle that no copy needs any more is removed.
+     * Adapts the throttle of the running copies, or removes it if no copy needs it any more.
      *
-     * @param planned the plan's rate; the standing one where the plan has none
-     * @param last what the last look has told to remember
-     * @return empty where no throttle stands
+     * @param plannedRate the plan's rate; if it is empty, the current rate is used
+     * @param previousSample the sample that the previous poll returned
+     * @return the throttle's status; empty if there is no throttle
      */
     public Optional<Tended> tend(ThrottleSite site, Optional<Long> planned, Optional<CopyPulse> last, Instant now) {
         Optional<Throttle> standing = throttles.on(site.cluster());
@@ -135,7 +144,7 @@ public class Throttling {
         Throttle fresh = Throttle.of(run, rate.now(), lists, others);
         Set<ThrottleSetting> wanted = lists.settings();
         Throttle spent = held.orElse(fresh).where(setting -> setting.isOfTopic() && !wanted.contains(setting));
-        // What is taken away stays on record until a later look finds it gone.
+        // Removed entries stay recorded until a later poll sees that they are gone.
         Throttle next = held.map(standing -> fresh.and(standing.where(setting -> !seen.knows(setting))))
                 .orElse(fresh)
                 .and(spent.where(list -> !seen.entries(list).equals(others.entries(list))));
@@ -152,7 +161,7 @@ public class Throttling {
         }
     }
 
-    /** Removes what stands, whoever has set it, and looks whether it is gone. */
+    /** Removes the cluster's recorded throttle, whichever run set it, and verifies the removal. */
     public ThrottleRemoval lift(ThrottleSite site) {
         Optional<Throttle> standing = throttles.on(site.cluster());
         return standing.map(held -> throttles
@@ -161,7 +170,10 @@ public class Throttling {
                 .orElse(ThrottleRemoval.NOTHING);
     }
 
-    /** The same, for who is {@link Throttles#alone} already. */
+    /**
+     * Works like {@link #removeThrottle} for a caller that already holds the lock of {@link
+     * ThrottleLedger#tryWithLock}.
+     */
     ThrottleRemoval liftAlone(ThrottleSite site) {
         return throttles.on(site.cluster()).map(held -> lift(site, held)).orElse(ThrottleRemoval.NOTHING);
     }
@@ -169,7 +181,7 @@ public class Throttling {
     private ThrottleRemoval lift(ThrottleSite site, Throttle held) {
         ThrottleConfigs configs = site.live().through(ThrottleConfigs::new);
         ThrottleSettings seen = configs.read(held.settings(), site.view());
-        // Also what a broker does not show yet.
+        // Also remove recorded settings that a broker does not report yet.
         ThrottleSettings others = held.without(seen);
         configs.write(held.where(seen::knows).with(others).changesTo(others));
         ThrottleSettings after = configs.read(held.settings(), site.view());

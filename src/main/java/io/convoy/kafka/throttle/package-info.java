@@ -1,5 +1,6 @@
 /**
- * Throttles copies between brokers, and removes every throttle again. Its doors are {@link Throttling} and {@link Throttles}.
+ * Throttles replica copies between brokers, and makes sure that every throttle is removed again. The entry points are
+ * {@link ThrottleManager} and {@link ThrottleLedger}.
  */
 @NullMarked
 package io.convoy.kafka.throttle;

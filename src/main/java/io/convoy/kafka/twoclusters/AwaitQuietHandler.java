@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Sees that the end of every partition stands still. */
+/** Waits until no partition's end offset has changed for the step's quiet time. */
 @Singleton
 class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
 

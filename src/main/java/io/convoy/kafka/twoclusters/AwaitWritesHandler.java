@@ -11,7 +11,7 @@ import io.convoy.plan.model.TwoClusterStep.AwaitWrites;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Sees records arrive, or takes a person's word that there are none to send. */
+/** Waits until records arrive in a cluster, or until the operator confirms that producers have nothing to send. */
 @Singleton
 class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
 

@@ -12,7 +12,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 
-/** Gives a second cluster the ACLs and quotas of the first, and waits for the users that only people can create. */
+/**
+ * Copies the source's ACLs and quotas to the destination, and waits for the SCRAM users, which only an operator can
+ * create.
+ */
 @Singleton
 class CopyAccessHandler implements StatelessHandler<CopyAccess> {
 

@@ -17,13 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What every group of a cluster still has to read.
+ * The lag of every consumer group in a cluster.
  *
- * @param unread by group, the partitions that it has not read to the end, with how many offsets are left in each
+ * @param lagByGroup for each lagging group, the number of unread offsets in each partition that it has not read to the
+ *     end
  */
 public record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread) {
 
-    /** Of more than so many offsets some are records; fewer may be marks of transactions, which nobody commits as read. */
+    /**
+     * A larger lag is assumed to contain records. A smaller lag is checked, because it may consist of transaction
+     * markers, which consumers never commit.
+     */
     static final long MARKS_AT_MOST = 10_000;
 
     public static Drain of(LogReader side, ReadingView view) {

@@ -16,13 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Watches a cluster until every group has read all of it, while nobody writes to it any more. */
+/** Waits until every consumer group has read a cluster to the end and nothing has been written for the quiet time. */
 @Singleton
 class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
 
     private static final Duration SOON = Duration.ofSeconds(2);
 
-    /** After this time a group that has members and still lags is shown to the operator too: it may never commit. */
+    /**
+     * After this time, a lagging group is reported to the operator even if it has members, because it may never commit.
+     */
     private static final Duration USUAL_DRAIN = Duration.ofHours(1);
 
     private final KafkaConnections links;

@@ -36,7 +36,7 @@ class DropTopicsHandler implements StatelessHandler<DropTopics> {
         ClusterEndpointAdmin destination = links.side(context.cluster(), step.destination());
         Set<String> there =
                 destination.topics().stream().map(TopicShape::name).collect(Collectors.toCollection(TreeSet::new));
-        // Topics that only the destination has go with its brokers.
+        // Topics that exist only in the destination are deleted together with its brokers.
         Set<String> ours = links.side(context.cluster(), step.source()).topics().stream()
                 .map(TopicShape::name)
                 .collect(Collectors.toSet());

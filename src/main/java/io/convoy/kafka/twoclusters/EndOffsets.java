@@ -18,18 +18,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Since when each topic of one cluster has not grown. The run keeps this note across its steps, so that every later proof is compared
- * with the offsets of the first. End offsets only grow, so the time between two polls is covered however long it is.
+ * Records since when each topic of one cluster has not grown. It is stored in the run's notes, so that every later
+ * check is compared with the offsets of the first. End offsets only grow, so no write between two polls is missed,
+ * however far apart they are.
  *
- * @param firstRead when the run first read this cluster's end offsets
+ * @param firstRead the time when the run first read this cluster's end offsets
  */
 public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
 
     /**
-     * One topic.
+     * The last known end of one topic.
      *
      * @param end the sum of its partitions' end offsets
-     * @param since when it was first seen with this end
+     * @param since the time when this end was first seen
      * @param wasDrained whether a group was seen at this end; Kafka forgets that when the group's offsets expire
      */
     public record Topic(long end, Instant since, boolean wasDrained) {}
@@ -38,7 +39,9 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));
     }
 
-    /** Compares the logs with the run's note, and updates it. A topic that the note lacks has changed. */
+    /**
+     * Compares the logs with the run's note, and updates the note. A topic that is not in the note counts as changed.
+     */
     public static EndOffsets observe(
             String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drained, StepContext context) {
         String key = "kafka/end-offsets/" + datacenter;
@@ -80,7 +83,7 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
         return Optional.ofNullable(topics.get(topic)).filter(Topic::wasDrained).isPresent();
     }
 
-    /** Tells whether no record was ever written to any of the topics. */
+    /** Returns whether none of the topics has ever received a record. */
     public boolean isUnused() {
         return topics.values().stream().allMatch(topic -> topic.end() == 0);
     }

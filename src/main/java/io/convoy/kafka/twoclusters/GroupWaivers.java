@@ -27,7 +27,11 @@ public final class GroupWaivers {
         return StepObjections.isWaived(context, TYPE + ":" + group);
     }
 
-    /** Returns the wait for those of the groups that are not waived; each maps to what it lacks. */
+    /**
+     * Returns an outcome that waits for the groups that are not waived; empty if there are none.
+     *
+     * @param problemsByGroup the reason for waiting, by group name
+     */
     static Optional<Outcome> raise(
             StepContext context, String summary, Map<String, String> lacks, Duration checkAgainAfter) {
         Map<String, String> standing = withoutWaived(lacks, context);
@@ -50,7 +54,7 @@ public final class GroupWaivers {
                         .toList());
     }
 
-    /** Ends a step, and names the groups that it would still wait for if they were not waived. */
+    /** Completes a step, and names in its evidence the groups that it would still wait for if they were not waived. */
     static Outcome done(List<String> evidence, Map<String, String> waived) {
         return new Outcome.Done(
                 waived.isEmpty()

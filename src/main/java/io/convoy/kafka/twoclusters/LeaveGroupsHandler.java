@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Waits until nobody reads in a cluster that is about to stop. */
+/** Waits until no group has active members in a cluster that is about to be stopped. */
 @Singleton
 class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
 

@@ -14,12 +14,15 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 
-/** Makes a source's topics in a second cluster: bare at first, then with their partitions, then configured. */
+/**
+ * Creates the source's topics in the destination. It first creates them with default settings, and then aligns their
+ * partition counts and configurations.
+ */
 @Singleton
 class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
 
     private static final Duration SOON = Duration.ofSeconds(1);
-    /** One request of many thousand topics would take longer than a broker may. */
+    /** A single request for thousands of topics would exceed the request timeout. */
     private static final int AT_A_TIME = 200;
 
     private final KafkaConnections links;

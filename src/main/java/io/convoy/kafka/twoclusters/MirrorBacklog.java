@@ -14,9 +14,9 @@ public final class MirrorBacklog {
     private MirrorBacklog() {}
 
     /**
-     * Returns the number of offsets left in each partition that is more than {@code tolerance} behind.
+     * Returns the number of uncopied offsets in each partition that is more than {@code tolerance} behind.
      *
-     * @param copied the offset up to which MirrorMaker has copied a partition
+     * @param copiedOffsets returns the offset up to which MirrorMaker has copied a partition
      */
     public static Map<PartitionId, Long> find(
             Map<PartitionId, LogSpan> logs,

@@ -27,32 +27,35 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Sees that a MirrorMaker works while something is expected of it: a worker that has died is started again as it was at first, and one
- * whose parts have given up is stopped for that.
+ * Keeps MirrorMaker running while a step depends on it. A dead worker is started again with its original settings, and
+ * a worker with a failed connector or task is stopped so that it gets restarted.
  */
 @Singleton
 public class MirrorKeeper {
 
-    /** Between restarts: it takes a while until it says that it is at work again. */
+    /** The minimum time between restarts. A restarted worker needs a while to report that it is running. */
     private static final Duration BACKOFF = Duration.ofMinutes(2);
 
     private final Function<Cluster, Provisioner> provisioner;
     private final Function<Cluster, Optional<MirrorFailure>> failures;
     private final Duration backoff;
 
-    /** Of one with many topics that is longer, and until then its old failure stands written. */
+    /**
+     * The factor that extends the backoff if the failure predates the last restart. With many topics a start takes
+     * longer, and the old failure stays in the status topic until then.
+     */
     private static final int LONGEST_START = 5;
 
-    /** Another Convoy that goes on does not know it, and restarts once more at worst. */
+    /** The restarts are kept in memory only. At worst, an instance that takes over restarts MirrorMaker once more. */
     private final Map<ClusterName, Restart> restarted = new ConcurrentHashMap<>();
 
-    /** The last restart, with the provisioner's answers to it. */
+    /** The time of the last restart, with the states that the provisioner returned for it. */
     private record Restart(Instant at, List<ProvisionState> answers) {}
 
     /**
-     * Why MirrorMaker does not copy everything.
+     * The reason why MirrorMaker is not copying everything.
      *
-     * @param instructions what the operator has to do; empty where the provisioner acts
+     * @param instructions the actions that the operator has to take; empty if the provisioner acts
      */
     record Trouble(String detail, List<String> instructions) {
 
@@ -65,7 +68,7 @@ public class MirrorKeeper {
                             .toList());
         }
 
-        /** Returns the outcome of a step that has come so far. */
+        /** Returns a waiting outcome with this progress, or a request to the operator if there are instructions. */
         Outcome outcome(Progress progress, Duration checkAgainAfter) {
             return instructions.isEmpty()
                     ? new Outcome.Waiting(progress, checkAgainAfter)
@@ -87,13 +90,16 @@ public class MirrorKeeper {
         this.backoff = backoff;
     }
 
-    /** Restarts what has died or failed, and describes that with what the operator has to do; empty while all of it works. */
+    /**
+     * Restarts dead or failed workers. Returns a description of the problem with the operator's instructions; empty if
+     * MirrorMaker is healthy.
+     */
     public Optional<String> keepRunning(Cluster cluster, Instant now) {
         return tend(cluster, now)
                 .map(trouble -> (trouble.detail() + ". " + String.join(" ", trouble.instructions())).strip());
     }
 
-    /** Why it does not copy everything at the moment; empty while it does. */
+    /** Restarts dead or failed workers and returns the problem; empty if MirrorMaker is healthy. */
     Optional<Trouble> tend(Cluster cluster, Instant now) {
         ProvisionNodes start = mirror(cluster).start();
         List<NodeOrder> workers = start.nodes().stream()
@@ -122,7 +128,10 @@ public class MirrorKeeper {
                 + (state instanceof ProvisionState.Failed failed ? failed.reason() : "start it by hand");
     }
 
-    /** The worker that has failed; all of them where it calls itself by another name than the inventory does. */
+    /**
+     * Returns the worker that reported the failure, or all workers if its reported address matches none in the
+     * inventory.
+     */
     private static List<NodeOrder> suspects(MirrorFailure failure, List<NodeOrder> workers) {
         List<NodeOrder> named = workers.stream()
                 .filter(worker -> worker.address()

@@ -14,19 +14,26 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * How a MirrorMaker is let into a cluster: in its properties stand variables, which it resolves itself where it runs, so that no
- * secret is in a plan, in the database, or on its way to whoever provides it. Pure.
+ * Builds MirrorMaker's security properties for one cluster. They contain variables that MirrorMaker resolves on its own
+ * machine, so that no secret appears in a plan, in the database or in an order to the provisioner.
  */
 record MirrorLogin(KafkaConnection way) {
 
     private static final String PROVIDERS = "org.apache.kafka.common.config.provider.";
 
-    /** A variable of Kafka's configuration providers, and where its value has to stand on the machine. */
+    /**
+     * A variable for Kafka's configuration providers.
+     *
+     * @param text the variable as it is written in the properties
+     * @param source a description of the file or environment variable that must hold its value
+     */
     private record Variable(String text, String source) {
 
         /**
-         * @param ending what is added to the reference's name; a user and a password are read one by one, and stand together
-         *     only where Convoy reads them
+         * Creates the variable for a secret reference.
+         *
+         * @param suffix the text that is appended to the reference's name; MirrorMaker reads the user and the password
+         *     separately, whereas Convoy reads both from one secret
          */
         static Variable of(SecretReference reference, String ending) {
             Optional<KubernetesSecretName> secret = KubernetesSecretName.of(reference);
@@ -55,7 +62,7 @@ record MirrorLogin(KafkaConnection way) {
         }
     }
 
-    /** In the keys of MirrorMaker's properties; nothing for a cluster that lets everybody in. */
+    /** Returns the security properties, prefixed with the cluster's alias; empty for an unsecured cluster. */
     public Map<String, String> properties(String cluster) {
         Map<String, String> properties = new TreeMap<>();
         KafkaSecurity security = way.security();
@@ -96,7 +103,10 @@ record MirrorLogin(KafkaConnection way) {
         return store.password().map(reference -> Variable.of(reference, ""));
     }
 
-    /** What resolves the variables of both clusters; nothing where there are none. */
+    /**
+     * Returns the configuration providers that resolve the variables in these properties; empty if there are no
+     * variables.
+     */
     public static Map<String, String> providers(Map<String, String> properties) {
         Map<String, String> providers = new TreeMap<>();
         if (properties.values().stream().anyMatch(value -> value.contains("${env:"))) {
@@ -117,7 +127,7 @@ record MirrorLogin(KafkaConnection way) {
         return providers;
     }
 
-    /** What has to be on MirrorMaker's machine, in the words of a message. */
+    /** Describes the files and environment variables that must exist on MirrorMaker's machine. */
     public TreeSet<String> needed() {
         TreeSet<String> needed = new TreeSet<>();
         way.security().mechanism().flatMap(mechanism -> way.credentials()).ifPresent(reference -> Stream.of(

@@ -15,7 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** What a MirrorMaker is told, in the keys of its properties; clusters are called like the datacenters they stand in. Pure. */
+/**
+ * Builds MirrorMaker's properties and the steps that start and stop it. Each cluster's alias is the name of its
+ * datacenter.
+ */
 public record MirrorSettings(TwoClusterMigration move) {
 
     public static final String SOFTWARE = "mirror-maker";
@@ -23,7 +26,10 @@ public record MirrorSettings(TwoClusterMigration move) {
     public static final int PORT = 8083;
     public static final Duration OFFSETS_EVERY = Duration.ofSeconds(3);
 
-    /** With a limit, the destination would refuse the copies of old records. */
+    /**
+     * Topic settings that lift the timestamp limits. With a limit, the destination would reject the copies of old
+     * records.
+     */
     public static final Map<String, String> NO_TIMESTAMP_LIMITS = Map.of(
             "message.timestamp.before.max.ms",
             String.valueOf(Long.MAX_VALUE),
@@ -44,7 +50,10 @@ public record MirrorSettings(TwoClusterMigration move) {
     /** A pattern that no group's name matches. */
     private static final String NOTHING = "^$";
 
-    /** Each beside a broker of the destination: they read from far and write near. */
+    /**
+     * Returns the workers, each on the machine of a destination broker, so that they consume remotely and produce
+     * locally.
+     */
     public List<PlannedNode> workers() {
         int workers =
                 Math.min(move.mirrorWorkers().orElse(1), move.nodes().target().size());
@@ -57,7 +66,7 @@ public record MirrorSettings(TwoClusterMigration move) {
         return new PlannedNode(name, broker.rack(), broker.address(), Optional.empty(), Optional.empty());
     }
 
-    /** Has it run; a later call with the same settings finds it running. */
+    /** Returns the step that starts the workers. Repeating it with the same settings leaves running workers alone. */
     public ProvisionNodes start() {
         return new ProvisionNodes(move.destination(), SOFTWARE, VERSION, workers(), properties());
     }
@@ -66,7 +75,7 @@ public record MirrorSettings(TwoClusterMigration move) {
         return new RetireNodes(move.destination(), SOFTWARE, VERSION, workers());
     }
 
-    /** What stands before the names of copied topics. */
+    /** Returns the prefix of the copied topics' names, or an empty string. */
     public String prefix() {
         return hasPrefix() ? move.source() + "." : "";
     }
@@ -84,7 +93,7 @@ public record MirrorSettings(TwoClusterMigration move) {
         return KafkaConnection.side(move.nodes(), datacenter);
     }
 
-    /** What has to be where it runs, so that it is let into both clusters. */
+    /** Describes the files and environment variables that a worker needs to log in to both clusters. */
     public TreeSet<String> needed() {
         TreeSet<String> needed = new MirrorLogin(way(move.source())).needed();
         needed.addAll(new MirrorLogin(way(move.destination())).needed());
@@ -109,7 +118,8 @@ public record MirrorSettings(TwoClusterMigration move) {
         properties.put(
                 "replication.policy.class",
                 POLICIES + (hasPrefix() ? "DefaultReplicationPolicy" : "IdentityReplicationPolicy"));
-        // At the top level it would be read over, and offsets be written once a minute.
+        // This key needs the cluster prefix. At the top level it would be ignored, and offsets would be written only
+        // once a minute.
         properties.put(to + ".offset.flush.interval.ms", "2000");
         sharing(properties);
         compacted(properties);
@@ -119,25 +129,28 @@ public record MirrorSettings(TwoClusterMigration move) {
         return properties;
     }
 
-    /** Workers find each other through the destination, and pass work on by HTTP. */
+    /** Lets the workers share tasks. They find each other through the destination and forward work over HTTP. */
     private void sharing(Map<String, String> properties) {
         properties.put("listeners", "http://" + NodeOrder.ADDRESS + ":" + PORT);
         properties.put("dedicated.mode.enable.internal.rest", "true");
         properties.put("tasks.max", String.valueOf(TASKS_A_WORKER * workers().size()));
-        // The tasks of one that has died would rest for five minutes.
+        // By default, the tasks of a dead worker would stay unassigned for five minutes.
         properties.put(move.destination() + ".scheduled.rebalance.max.delay.ms", "0");
     }
 
     /**
-     * Every two seconds it writes down how far it has copied, and Convoy reads all of that at each look: Kafka would keep it for a
-     * week.
+     * Makes the offsets topic compact quickly. MirrorMaker writes to it every two seconds and Convoy reads all of it at
+     * each poll; by default Kafka would keep it uncompacted for a week.
      */
     private static void compacted(Map<String, String> properties) {
         properties.put("offset.storage.segment.ms", TEN_MINUTES_MILLIS);
         properties.put("offset.storage.delete.retention.ms", TEN_MINUTES_MILLIS);
     }
 
-    /** Its own exclusions would leave out topics like {@code orders.replica}, and the groups of Kafka Connect's sinks. */
+    /**
+     * Selects all user topics and all groups. MirrorMaker's default exclusions would skip topics such as {@code
+     * orders.replica} and the groups of Kafka Connect's sinks.
+     */
     private static void everything(Map<String, String> properties, String flow) {
         properties.put(flow + "topics", ".*");
         properties.put(flow + "topics.exclude", InternalTopics.PATTERN);
@@ -146,26 +159,33 @@ public record MirrorSettings(TwoClusterMigration move) {
         properties.put(flow + "groups.exclude", NOTHING);
     }
 
-    /** Its consumers read from far, its producers write near. */
+    /**
+     * Configures the consumers, which read from the remote source, and the producers, which write to the local
+     * destination.
+     */
     private void copying(Map<String, String> properties, String flow) {
         String from = move.source() + ".consumer.";
         String to = move.destination() + ".producer.";
-        // Withdrawn records would come to life as copies.
+        // Otherwise the records of aborted transactions would become visible as copies.
         properties.put(from + "isolation.level", "read_committed");
-        // As the system finds best: the usual 64 KiB are 1.3 MB/s for a connection whose answers take 50 ms.
+        // Let the operating system size the buffer. The default of 64 KiB allows only 1.3 MB/s at a round trip of 50
+        // ms.
         properties.put(from + "receive.buffer.bytes", "-1");
         properties.put(to + "compression.type", compression());
-        // Brokers take requests of 100 MiB; topics say themselves how large their records may be.
+        // Brokers accept requests of up to 100 MiB, and each topic enforces its own record size limit.
         properties.put(to + "max.request.size", MEBIBYTE * 96 + "");
         properties.put(to + "buffer.memory", MEBIBYTE * 128 + "");
-        // Records are copied in one transaction with the note that they were: one that dies commits nothing twice.
-        // With one transaction for each fetch the notes would soon be more than the records.
+        // Records and their source offsets are written in one transaction, so a worker that dies commits nothing twice.
+        // With one transaction per fetch, the offset records would soon outnumber the data.
         properties.put(move.destination() + ".exactly.once.source.support", "enabled");
         properties.put(flow + "transaction.boundary", "interval");
         properties.put(flow + "transaction.boundary.interval.ms", "2000");
     }
 
-    /** Uncompressed copies would outgrow retention.bytes. Clients that cannot read zstd are too old for Kafka 4 as well. */
+    /**
+     * Chooses the compression, because uncompressed copies would outgrow {@code retention.bytes}. zstd is used only
+     * from Kafka 4 on, where every supported client can read it.
+     */
     private String compression() {
         return move.nodes().cluster().version().matches("[0-3]\\..*") ? "lz4" : "zstd";
     }
@@ -177,8 +197,8 @@ public record MirrorSettings(TwoClusterMigration move) {
         properties.put("emit.checkpoints.interval.seconds", seconds);
         properties.put("refresh.groups.interval.seconds", seconds);
         properties.put("refresh.topics.interval.seconds", "10");
-        // A group is put at the last record that is known on both sides:
-        // with the usual 100 it would read up to so many twice.
+        // A group resumes at the last synchronised offset. With the default of 100, it would read up to that many
+        // records twice.
         properties.put("offset.lag.max", "10");
         // Nothing is written to the source.
         properties.put("offset-syncs.topic.location", "target");

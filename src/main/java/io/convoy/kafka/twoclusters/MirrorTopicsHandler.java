@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/** Compares what a MirrorMaker says that it has copied with where the source's partitions end. */
+/** Waits until MirrorMaker's recorded offsets are within the step's tolerance of the source's end offsets. */
 @Singleton
 class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
 
@@ -50,7 +50,8 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
                 .offsets();
         Map<PartitionId, Long> left = MirrorBacklog.find(logs, copied::of, source, step.behind());
         boolean isLast = step.behind() == 0;
-        // Whoever gives up the source relies on it: that it had copied nearly all before it failed is not enough.
+        // Unless everything is copied, MirrorMaker must also be healthy: later steps rely on it to copy the remaining
+        // records.
         Optional<MirrorKeeper.Trouble> trouble =
                 left.isEmpty() && isLast ? Optional.empty() : keeper.tend(context.cluster(), context.now());
         if (left.isEmpty() && trouble.isEmpty()) {

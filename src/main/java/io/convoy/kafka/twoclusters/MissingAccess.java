@@ -11,12 +11,12 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /**
- * What a second cluster lacks of the rules of the first. Rules that only the second has are its own. Pure.
+ * The source's access rules that the destination lacks. Rules that exist only in the destination are ignored.
  *
- * @param quotas that are missing or differ
- * @param users who cannot log in there by SCRAM
- * @param needsAuthorizer whether nothing there would heed ACLs
- * @param untold what the first cluster cannot tell
+ * @param quotas the quotas that are missing or different
+ * @param users the SCRAM users that are missing
+ * @param needsAuthorizer whether ACLs are missing and the destination has no authorizer to enforce them
+ * @param unreadableRuleTypes the kinds of rules that the source's Kafka version cannot report
  */
 record MissingAccess(
         List<AclBinding> acls,
@@ -44,12 +44,12 @@ record MissingAccess(
                 source.untold());
     }
 
-    /** Whether there is something that Convoy itself can add. */
+    /** Returns whether Convoy can add any of the missing rules itself. */
     boolean canBeAdded() {
         return !quotas.isEmpty() || (!acls.isEmpty() && !needsAuthorizer);
     }
 
-    /** What only people can add, in words; empty where that is nothing. */
+    /** Describes what the operator has to add by hand; empty if there is nothing. */
     List<String> forPeople(String destination) {
         List<String> left = new ArrayList<>();
         if (needsAuthorizer) {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares who reads in one cluster with who reads in the other. */
+/** Waits until every active consumer group of the source also reads the same topics in the destination. */
 @Singleton
 class ReadBothHandler implements StatelessHandler<ReadBoth> {
 

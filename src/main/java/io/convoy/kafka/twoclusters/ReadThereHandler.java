@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Sees groups at work in the destination, on the copies of what they have read in the source. */
+/** Waits until the consumer groups have left the source and read the copies of their topics in the destination. */
 @Singleton
 class ReadThereHandler implements StatelessHandler<ReadThere> {
 
@@ -51,7 +51,10 @@ class ReadThereHandler implements StatelessHandler<ReadThere> {
                         lacks));
     }
 
-    /** Returns what each group lacks. Only a group that was never seen reading is expected on all topics for which it has offsets. */
+    /**
+     * Returns the problem of each group that has not fully switched. A group must read the topics that it was seen
+     * reading in the source, or all topics for which it has offsets if it was never seen reading.
+     */
     static Map<String, String> findLacks(
             ReadThere step, List<GroupState> source, List<GroupState> destination, Subscriptions seen) {
         Map<String, String> lacks = new TreeMap<>();
@@ -84,7 +87,10 @@ class ReadThereHandler implements StatelessHandler<ReadThere> {
                 .orElseGet(() -> new GroupState(name, 0, Set.of(), Map.of()));
     }
 
-    /** The topics that each group was seen reading in the source. A group also keeps stale offsets of topics that it has left. */
+    /**
+     * The topics that each group was seen reading in the source. Committed offsets are not enough, because a group
+     * keeps stale offsets for topics that it has left.
+     */
     record Subscriptions(Map<String, Set<String>> topicsByGroup) {
 
         private static final String KEY = "kafka/subscriptions";

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether those who read one cluster read another one too. Pure.
+ * Compares the consumer groups of two clusters, to see whether those of the source also read the destination.
  *
- * @param present groups that do, in words
- * @param missing groups that do not, with what they lack
- * @param idle groups that have read, and are not at work now
+ * @param covered descriptions of the groups that read both clusters
+ * @param problemsByGroup the groups that do not, each with what it lacks
+ * @param idle the groups that have no members in the source
  */
 record Readers(List<String> present, Map<String, String> missing, List<String> idle) {
 

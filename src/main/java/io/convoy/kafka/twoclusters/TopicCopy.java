@@ -13,14 +13,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What is still to be done until a second cluster has the topics of the first. Topics are made bare and configured then: only a
- * topic that exists tells which keys its cluster knows. Pure.
+ * The changes that give the destination the same topics as the source. Topics are created first and configured
+ * afterwards, because only an existing topic shows which keys its cluster supports.
  *
- * @param create topics that are missing
- * @param grow topics that have too few partitions, with how many they shall have
- * @param configure keys that differ, with what they shall be
- * @param conflicts why some topic cannot be made alike
- * @param unknown keys that mean nothing to the destination's version
+ * @param toCreate the missing topics
+ * @param toGrow the topics with too few partitions, each with the required number
+ * @param toConfigure the settings that differ, by topic, with their required values
+ * @param conflicts the reasons why a topic cannot be aligned
+ * @param unsupportedKeys the keys that the destination's Kafka version does not have
  */
 record TopicCopy(
         List<TopicShape> create,
@@ -29,11 +29,11 @@ record TopicCopy(
         List<String> conflicts,
         Set<String> unknown) {
 
-    /** What belongs to a reassignment that runs, not to the topic. */
+    /** Keys that belong to a running reassignment rather than to the topic, and are not copied. */
     private static final Set<String> OF_ITS_CLUSTER =
             Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
 
-    /** Returns the topics that a step wants in the destination. */
+    /** Returns the topics that the step requires in the destination. */
     static List<TopicShape> listWanted(List<TopicShape> source, MakeTopics step) {
         Map<String, String> forCopies = step.forCopies().orElse(Map.of());
         List<TopicShape> wanted = new ArrayList<>();
@@ -50,7 +50,10 @@ record TopicCopy(
         return wanted;
     }
 
-    /** Kafka 3.6 split the limit on timestamps in two. It applies the old key while the new ones are unset, and 4.0 has removed it. */
+    /**
+     * Converts the old timestamp limit into the two keys that Kafka 3.6 introduced. The old key applies while the new
+     * ones are unset, and 4.0 removed it.
+     */
     private static Map<String, String> withCurrentLimits(Map<String, String> source) {
         Map<String, String> settings = new TreeMap<>(source);
         String limit = settings.remove("message.timestamp.difference.max.ms");

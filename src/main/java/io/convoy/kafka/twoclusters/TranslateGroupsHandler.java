@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Sees that a MirrorMaker has written for every group where it goes on in the destination. */
+/**
+ * Waits until MirrorMaker has written translated offsets to the destination for every consumer group, and they have
+ * stopped changing.
+ */
 @Singleton
 class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGroupsHandler.Unchanged> {
 
@@ -25,7 +28,11 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
     /** After this time the operator is asked about groups whose offsets are still missing. */
     private static final Duration USUAL_DELAY = Duration.ofMinutes(2);
 
-    /** Since when the translated offsets are what they are. */
+    /**
+     * Records since when the translated offsets have not changed.
+     *
+     * @param offsets a digest of the translated offsets
+     */
     record Unchanged(String offsets, Instant since) {}
 
     private final KafkaConnections links;
@@ -48,7 +55,7 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
 
     @Override
     public Outcome advance(TranslateGroups step, StepContext context, StepMemory<Unchanged> memory) {
-        // While it does not run nothing changes, which says nothing.
+        // Unchanged offsets prove nothing while MirrorMaker is not running.
         Optional<MirrorKeeper.Trouble> silent = keeper.tend(context.cluster(), context.now());
         if (silent.isPresent()) {
             memory.forget();
@@ -82,7 +89,10 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                 : new Outcome.Done(evidence(translation));
     }
 
-    /** MirrorMaker never translates an offset that lies before the first record it has copied, for example after compaction. */
+    /**
+     * Waits for missing offsets, and asks the operator after the expected delay. MirrorMaker never translates an offset
+     * that lies before the first record it has copied, for example after compaction.
+     */
     private static Outcome awaitMissing(TranslateGroups step, Map<String, String> missing, StepContext context) {
         String summary = "Groups without offsets in " + step.destination();
         return context.now().isBefore(context.attemptStarted().plus(USUAL_DELAY))

@@ -13,11 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Where groups of a source go on in a copy of it. Pure.
+ * The state of MirrorMaker's offset translation for the source's consumer groups.
  *
- * @param found groups that have a place in every partition, with how much they may get again
- * @param missing groups that lack one, with how many
- * @param digest changes whenever one of the translated offsets does
+ * @param translatedGroups descriptions of the groups that have an offset in every partition, with the number of records
+ *     that they will read again
+ * @param missingByGroup the groups that lack offsets, each with the number of partitions
+ * @param digest a value that changes whenever a translated offset changes
  */
 record Translation(List<String> found, Map<String, String> missing, String digest) {
 
@@ -48,7 +49,10 @@ record Translation(List<String> found, Map<String, String> missing, String diges
         return new PartitionId(prefix + partition.topic(), partition.partition());
     }
 
-    /** Where nothing was read yet there is nothing to translate: the group begins at the beginning. */
+    /**
+     * Lists the partitions that need a translated offset. A partition of which the group has read nothing needs none,
+     * because the group starts at its beginning.
+     */
     private static List<PartitionId> needed(ReadingView source, GroupState group) {
         return group.committed().entrySet().stream()
                 .filter(read -> Optional.ofNullable(source.logs().get(read.getKey()))

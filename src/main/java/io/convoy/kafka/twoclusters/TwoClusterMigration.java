@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a plan is made for: clients and topics go from one cluster to another one, which is founded for it.
+ * The inputs for planning a migration in which topics and clients move to a newly created cluster.
  *
- * @param seen the running source; empty where nobody could look at it
- * @param shutOut why nobody could, where that takes a person to change
+ * @param sourceState the state of the running source; empty if it could not be read
+ * @param accessFailure the reason why it could not be read, if an operator has to fix it
  */
 public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Optional<String> shutOut) {
 
@@ -25,9 +25,9 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
     }
 
     /**
-     * The source at one moment.
+     * A snapshot of the source cluster.
      *
-     * @param broker the configuration of its broker with the lowest id
+     * @param brokerConfiguration the configuration of the broker with the lowest id
      */
     public record Seen(KafkaView view, List<TopicShape> topics, ReadingView reading, BrokerFile broker) {
 
@@ -35,7 +35,7 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
             topics = List.copyOf(topics);
         }
 
-        /** A source whose brokers' configuration was not read. */
+        /** Creates a snapshot without the broker configuration. */
         public Seen(KafkaView view, List<TopicShape> topics, ReadingView reading) {
             this(view, topics, reading, BrokerFile.UNSEEN);
         }
@@ -61,17 +61,17 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
         return nodes.destination().name();
     }
 
-    /** The new brokers, numbered from 1: it is a cluster of its own. */
+    /** Returns the new brokers. Their ids start at 1, because they form a separate cluster. */
     public List<PlannedBroker> brokers() {
         return nodes.brokers(1);
     }
 
-    /** The new nodes with their numbers, as they are to be provisioned. */
+    /** Returns the new nodes with their ids, ready to be provisioned. */
     public List<PlannedNode> numbered() {
         return nodes.numbered(1);
     }
 
-    /** What the inventory asks for; empty where it leaves MirrorMaker at one process. */
+    /** Returns the number of MirrorMaker workers that the inventory requests; empty means one worker. */
     public Optional<Integer> mirrorWorkers() {
         return nodes.cluster().target().flatMap(Target::mirrorWorkers);
     }

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long nothing was written to a cluster, by samples that a step remembers from look to look.
+ * Tracks how long nothing has been written to a cluster. A step keeps it in its memory between polls.
  *
- * @param written by topic, the sum of its end offsets
- * @param since when they were seen like this for the first time
- * @param now the time of this look
- * @param grown topics that have grown since the look before
+ * @param written the sum of the end offsets of each topic
+ * @param since the time when these sums were first seen
+ * @param now the time of the latest poll
+ * @param grown the topics that have grown since the previous poll
  */
 record WriteQuiescence(Map<String, Long> written, Instant since, Instant now, List<String> grown) {
 
-    /** By a look of now, and by what the look before has kept. */
+    /** Compares the snapshot with the previous poll's sample in the step memory, and stores the result there. */
     static WriteQuiescence of(ReadingView view, Instant now, StepMemory<WriteQuiescence> memory) {
         Map<String, Long> written = view.written();
         WriteQuiescence seen = memory.known()

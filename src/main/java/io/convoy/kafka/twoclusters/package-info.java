@@ -1,4 +1,7 @@
-/** Brings topics, groups and clients from one cluster to another. Its door is {@link TwoClusterMigration}. */
+/**
+ * Step handlers that move topics, consumer groups and clients from one Kafka cluster to another. The central type is
+ * {@link TwoClusterMigration}.
+ */
 @NullMarked
 package io.convoy.kafka.twoclusters;
 

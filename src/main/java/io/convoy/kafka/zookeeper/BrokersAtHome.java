@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The brokers of a cluster that need none but the new ZooKeeper servers.
+ * Checks that all running brokers of a cluster use only the new ZooKeeper servers.
  *
- * @param brokers all of them
- * @param connect their {@code zookeeper.connect}
+ * @param brokers the ids of all brokers that may be running
+ * @param connectString their expected {@code zookeeper.connect}
  */
 record BrokersAtHome(List<Integer> brokers, String connect) {
 
@@ -22,7 +22,7 @@ record BrokersAtHome(List<Integer> brokers, String connect) {
         brokers = List.copyOf(brokers);
     }
 
-    /** Why the new servers may not part with the old ones yet. */
+    /** Returns the reason why the new servers cannot be separated from the old ones yet; empty if they can. */
     Optional<String> objection(LiveCluster live) {
         List<Integer> strangers = live.brokers().ids().stream()
                 .filter(id -> !brokers.contains(id))

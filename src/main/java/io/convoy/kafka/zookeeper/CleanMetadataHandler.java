@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Deletes from a forked ensemble what belongs to other clusters, after each time proving anew that the ensemble from which it was
- * forked does not hear of it.
+ * Deletes the data of other clusters from a forked ensemble. Every poll first proves again that writes do not reach the
+ * original ensemble.
  */
 @Singleton
 class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {

@@ -14,13 +14,19 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 
-/** What a ZooKeeper ensemble does for its super user only. Who that is is read each time anew and kept by nobody. */
+/**
+ * A ZooKeeper client that is logged in as the superuser and can reconfigure the ensemble. The credentials are read for
+ * each connection and never cached.
+ */
 final class EnsembleAdmin implements AutoCloseable {
 
-    /** There never is one: what names it is refused, if not for a reason that comes first. */
+    /**
+     * A configuration version that never exists. A request that names it is always rejected, unless an earlier check
+     * rejects it first.
+     */
     private static final long NO_VERSION = Long.MAX_VALUE;
 
-    /** The number of a server that there never is either. */
+    /** A server id that never exists. */
     private static final String NOBODY = "1000";
 
     private static final int NO_ZNODE_VERSION = Integer.MAX_VALUE;
@@ -33,7 +39,11 @@ final class EnsembleAdmin implements AutoCloseable {
         this.login = login;
     }
 
-    /** @throws NotLetInException where the secret is not to be had; its message names the reference only */
+    /**
+     * Connects to the ensemble as the superuser.
+     *
+     * @throws KafkaAccessException if the secret cannot be read; the message names only the reference
+     */
     static EnsembleAdmin of(List<Endpoint> servers, SecretReference credentials) {
         String login = "metadata.credentials (" + credentials + ")";
         byte[] secret = secret(credentials, login).getBytes(StandardCharsets.UTF_8);
@@ -55,9 +65,10 @@ final class EnsembleAdmin implements AutoCloseable {
     }
 
     /**
-     * Carries out one change.
+     * Applies one membership change.
      *
-     * @throws UnreachableKafkaException also where it may have been carried out all the same: look
+     * @throws UnreachableKafkaException if the change was not confirmed; it may have been applied anyway, so the caller
+     *     must read the state
      */
     void carryOut(Change change) {
         try {
@@ -79,13 +90,16 @@ final class EnsembleAdmin implements AutoCloseable {
         }
     }
 
-    /** Why it would not reconfigure for us; asked for in ways that change nothing, as they name versions that there never are. */
+    /**
+     * Returns the reason why ZooKeeper would reject a reconfiguration by this user, if any. The probes change nothing,
+     * because they name versions that never exist.
+     */
     Optional<Objection> objection() {
         return answered(() -> client.reconfigure((String) null, NOBODY, null, NO_VERSION, new Stat()))
                 .or(() -> answered(() -> client.setData(ZooDefs.CONFIG_NODE, new byte[0], NO_ZNODE_VERSION)));
     }
 
-    /** Asks something that is answered by an exception. */
+    /** A request that ZooKeeper is expected to reject; the exception shows why. */
     private interface Asking {
         Object ask() throws KeeperException, InterruptedException;
     }

@@ -6,20 +6,22 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides the next action that turns observers into an ensemble of their own. Pure.
+ * Decides the next action that turns ZooKeeper observers into a separate ensemble.
  *
- * <p>A write that a broker saw acknowledged may have reached one observer and not yet another. So one server, the anchor, serves the
- * brokers to the end and is part of the first quorum:
+ * <p>A write that was acknowledged to a broker may have reached one observer but not yet another. So one server, the
+ * anchor, serves the brokers until the end and is part of the first quorum:
  *
  * <ol>
- *   <li>All other servers stop. The brokers use the anchor.
- *   <li>One server less than a majority starts with the new configuration. These cannot elect a leader without the anchor.
- *   <li>The anchor catches up, stops and starts with the new configuration. Only this restart leaves the brokers without ZooKeeper.
- *   <li>Once there is a leader, the remaining servers start.
+ * <li>All other servers stop. The brokers use the anchor.
+ * <li>One server fewer than a majority starts with the new configuration. These servers cannot elect a leader without
+ * the anchor.
+ * <li>The anchor catches up, stops, and starts with the new configuration. Only this restart leaves the brokers without
+ * ZooKeeper.
+ * <li>Once there is a leader, the remaining servers start.
  * </ol>
  *
- * @param members the anchor first
- * @param restarted ids of the servers whose start with the new configuration has been ordered
+ * @param members the new servers, with the anchor first
+ * @param restartedIds the ids of the servers that have been ordered to start with the new configuration
  */
 record EnsembleFork(List<Member> members, Set<Integer> restarted) {
 
@@ -28,27 +30,27 @@ record EnsembleFork(List<Member> members, Set<Integer> restarted) {
         restarted = Set.copyOf(restarted);
     }
 
-    /** How a server runs. */
+    /** The states of a new server during the fork. */
     enum Running {
         STOPPED,
-        /** It is an observer of the old ensemble, in touch with its leader. */
+        /** The server is an observer of the old ensemble and is connected to its leader. */
         OBSERVES,
-        /** It leads or follows in the new ensemble. */
+        /** The server is the leader or a follower of the new ensemble. */
         VOTES,
-        /** It runs and serves no requests. */
+        /** The server runs but does not serve requests. */
         LOOKS,
-        /** It serves requests standalone, or by a configuration with other members than the new servers. */
+        /** The server serves requests standalone, or with members other than the new servers. */
         MISCONFIGURED
     }
 
-    /** A server and how it runs. */
+    /** A new server and its current state. */
     record Member(PlannedServer server, Running running) {
         boolean is(Running wished) {
             return running == wished;
         }
     }
 
-    /** What is to be done now. */
+    /** The next action of the fork. */
     sealed interface Next {
         /** Stop a server that is not needed for now. */
         record Stop(PlannedServer server) implements Next {}
@@ -65,13 +67,16 @@ record EnsembleFork(List<Member> members, Set<Integer> restarted) {
         /** These servers run and have no leader yet. */
         record AwaitLeader(List<PlannedServer> servers) implements Next {}
 
-        /** It cannot be done safely as things are. */
+        /** The fork cannot continue safely in the current state. */
         record Refuse(String reason) implements Next {}
 
         record Forked() implements Next {}
     }
 
-    /** Whether preconditions can still be checked: as long as the anchor observes, the brokers have a server. */
+    /**
+     * Returns whether the anchor still observes the old ensemble. While it does, the brokers have a server and the fork
+     * can wait for its preconditions.
+     */
     boolean canStillWait() {
         return anchor().is(Running.OBSERVES);
     }
@@ -109,7 +114,7 @@ record EnsembleFork(List<Member> members, Set<Integer> restarted) {
         List<PlannedServer> old =
                 select(member -> !member.equals(anchor) && !member.is(Running.STOPPED) && !isRestarted(member));
         if (!old.isEmpty()) {
-            // An anchor that was restarted had caught up before.
+            // A restarted anchor had already caught up before it was stopped.
             return anchor.is(Running.OBSERVES) || isRestarted(anchor)
                     ? new Next.Stop(old.get(old.size() - 1))
                     : new Next.Refuse("Server " + anchor.server().endpoint()

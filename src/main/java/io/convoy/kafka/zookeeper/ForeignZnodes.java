@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a ZooKeeper ensemble holds that does not belong to one Kafka cluster. */
+/** Finds the znodes of a ZooKeeper ensemble that do not belong to a given Kafka cluster. */
 public final class ForeignZnodes {
 
     private static final String ZOOKEEPER = "zookeeper";
 
-    /** What a Kafka cluster without a chroot keeps right below the root. */
+    /** The znodes that a Kafka cluster without a chroot keeps directly below the root. */
     private static final Set<String> KAFKA = Set.of(
             "admin",
             "brokers",
@@ -36,7 +36,7 @@ public final class ForeignZnodes {
 
     private ForeignZnodes() {}
 
-    /** Tells for each path that the step would delete whether the other ensemble has that path too. */
+    /** Returns, for each path that the step would delete, whether the old ensemble has that path too. */
     public static Map<String, Boolean> findOriginals(CleanMetadata step) {
         List<String> foreign;
         try (MetadataTree own =
@@ -56,7 +56,7 @@ public final class ForeignZnodes {
         return originals;
     }
 
-    /** The highest paths of which nothing belongs to the cluster, from the root down to its chroot. */
+    /** Returns the topmost paths that contain nothing of the cluster, searching from the root down to its chroot. */
     static List<String> of(MetadataTree tree, String chroot) {
         List<String> foreign = new ArrayList<>();
         String parent = "/";

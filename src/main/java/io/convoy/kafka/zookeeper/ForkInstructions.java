@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What the operator has to know about each action of the fork, beyond what the provisioner says. */
+/**
+ * Builds the operator's instructions for each action of a ZooKeeper fork, in addition to the provisioner's own
+ * instruction.
+ */
 record ForkInstructions(ForkMetadata step, StepContext context) {
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** For a server that stops while the anchor serves the brokers. */
+    /** Asks the operator to stop a server while the anchor serves the brokers. */
     Outcome stop(PlannedServer server, String instruction) {
         return ask(
                 "Stop " + server.node(),
@@ -29,7 +32,10 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
                         + step.servers().get(0).node() + ", has the new file.");
     }
 
-    /** One instruction for stop and start, because a round trip through Convoy would lengthen the outage. */
+    /**
+     * Asks the operator to stop and start the anchor in one instruction, because waiting for Convoy in between would
+     * lengthen the outage.
+     */
     Outcome restartAnchor(PlannedServer server) {
         return ask(
                 "Restart " + server.node() + " with its new zoo.cfg",

@@ -28,22 +28,23 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Carries out {@link EnsembleFork}, one stop or start at a time, once no broker needs the other ensemble any more. */
+/** Executes the {@link EnsembleFork}, one stop or start per poll, once no broker needs the old ensemble any more. */
 @Singleton
 class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandler.Restarted> {
 
     private static final Duration SOON = Duration.ofMillis(300);
     private static final Duration LATER = Duration.ofSeconds(5);
 
-    /** An election takes about a second, and loading a large snapshot some more. */
+    /** An election takes about a second, and loading a large snapshot takes longer. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
     /**
-     * How far the fork has come.
+     * The step memory of the fork.
      *
-     * @param servers ids of the servers whose start with the new configuration has been ordered
-     * @param restarting id of the anchor once the operator was told to restart it, which may happen between two polls
-     * @param electingSince since when running servers have had no leader
+     * @param servers the ids of the servers that have been ordered to start with the new configuration
+     * @param restarting the id of the anchor once the operator has been asked to restart it, which may happen entirely
+     *     between two polls
+     * @param electingSince the time since which the running servers have had no leader
      */
     record Restarted(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
 
@@ -113,7 +114,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         try {
             return act(next, step, context, provisioner, memory);
         } catch (UnreachableKafkaException e) {
-            // Until the new ensemble has a leader, brokers may not answer: that is no failure.
+            // Brokers may not answer until the new ensemble has a leader, so this is not a failure.
             return Outcome.waiting(String.valueOf(e.getMessage()), SOON);
         }
     }
@@ -181,7 +182,10 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                 : Outcome.waiting("Brokers " + missing + " have not come back yet", SOON);
     }
 
-    /** A server whose start was ordered counts as stopped until it answers, so that the anchor is not stopped too early. */
+    /**
+     * Determines a server's state. A server whose start was ordered counts as stopped until it answers, so that the
+     * anchor is not stopped too early.
+     */
     private static Running observe(ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
         if (state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent) {
             return Running.STOPPED;
@@ -195,7 +199,10 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         };
     }
 
-    /** False where the server does not answer {@code conf}; the next step then refuses to delete anything. */
+    /**
+     * Returns whether the server reports members other than the new servers. Returns false if it does not answer {@code
+     * conf}; the next step then refuses to delete anything.
+     */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
         Set<Integer> members =
                 FourLetterCommands.membership(server.at()).servers().keySet();

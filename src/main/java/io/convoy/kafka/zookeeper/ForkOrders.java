@@ -12,7 +12,7 @@ import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 
-/** The configuration that the new ZooKeeper servers get in the fork. */
+/** Builds the provisioner orders that give the new ZooKeeper servers their configuration for the fork. */
 @Singleton
 class ForkOrders implements OrderSource {
 

@@ -18,14 +18,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Asks a ZooKeeper server by words of four letters; {@code srvr} is answered by every one, {@code conf}, {@code cons} and
- * {@code mntr} where they are allowed.
+ * Queries a ZooKeeper server with its four-letter commands. Every server answers {@code srvr}; {@code conf}, {@code
+ * cons} and {@code mntr} must be in its whitelist.
  */
 final class FourLetterCommands {
 
     private static final int LIMIT_MILLIS = 3_000;
 
-    /** A line without a session is of who asks such words. */
+    /**
+     * Matches a line of {@code cons} that has a session. Lines without one are connections that send four-letter
+     * commands.
+     */
     private static final Pattern SESSION = Pattern.compile("(?m)^ /(\\S+):\\d+\\[\\d+]\\(.*sid=0x");
 
     private FourLetterCommands() {}
@@ -38,7 +41,10 @@ final class FourLetterCommands {
         }
     }
 
-    /** Who belongs to its ensemble, as it runs by; empty where it does not answer that. */
+    /**
+     * Reads the ensemble membership with which the server runs. It has no servers if the server does not answer {@code
+     * conf}.
+     */
     static EnsembleConfig membership(Endpoint server) {
         try {
             return EnsembleConfig.parse(ask(server, "conf"));
@@ -47,7 +53,9 @@ final class FourLetterCommands {
         }
     }
 
-    /** Its own counters, for example {@code zk_synced_observers}; empty where it does not answer that. */
+    /**
+     * Reads the server's counters, for example {@code zk_synced_observers}; empty if it does not answer {@code mntr}.
+     */
     static Map<String, String> counters(Endpoint server) {
         try {
             return ServerState.values(ask(server, "mntr"), "\t");
@@ -56,7 +64,9 @@ final class FourLetterCommands {
         }
     }
 
-    /** Its effective settings, for example {@code tickTime}; empty where it does not answer {@code conf}. */
+    /**
+     * Reads the server's effective settings, for example {@code tickTime}; empty if it does not answer {@code conf}.
+     */
     static Map<String, String> settings(Endpoint server) {
         try {
             return ServerState.values(ask(server, "conf"), "=");
@@ -65,13 +75,16 @@ final class FourLetterCommands {
         }
     }
 
-    /** Its number; empty where it does not answer that. */
+    /** Reads the server's id; empty if it does not answer {@code conf}. */
     static OptionalInt number(Endpoint server) {
         String id = settings(server).get("serverId");
         return id == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(id));
     }
 
-    /** The addresses of the clients that have a session on it; empty, which means unknown, where it does not answer {@code cons}. */
+    /**
+     * Reads the addresses of the clients that have a session on the server. Returns empty, meaning unknown, if it does
+     * not answer {@code cons}.
+     */
     static Optional<Set<String>> clients(Endpoint server) {
         try {
             return parseClients(ask(server, "cons"));
@@ -80,7 +93,10 @@ final class FourLetterCommands {
         }
     }
 
-    /** A real answer lists at least the connection that asked; a refusal is a sentence. */
+    /**
+     * Parses the response to {@code cons}. A valid response lists at least the requesting connection, whereas a
+     * rejection is a sentence.
+     */
     static Optional<Set<String>> parseClients(String answer) {
         return answer.startsWith(" /")
                 ? Optional.of(SESSION.matcher(answer)
@@ -90,7 +106,7 @@ final class FourLetterCommands {
                 : Optional.empty();
     }
 
-    /** Those of the commands that the server's whitelist allows. */
+    /** Returns those of the given commands that the server's whitelist allows. */
     static List<String> allowed(Endpoint server, List<String> commands) {
         return commands.stream().filter(command -> isAllowed(server, command)).toList();
     }

@@ -11,7 +11,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 
-/** Waits until ZooKeeper servers that have no vote any more are gone: as long as they run, they follow. */
+/**
+ * Waits until the old ZooKeeper servers have stopped. They have no vote any more, but they follow the leader as long as
+ * they run.
+ */
 @Singleton
 class LeaveServersHandler implements StatelessHandler<LeaveServers> {
 

@@ -15,14 +15,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Looks at the ZooKeeper ensemble that keeps a cluster's metadata. */
+/** Reads the ZooKeeper ensemble that keeps a Kafka cluster's metadata. */
 public final class MetadataLook {
 
     private static final Pattern CLUSTER_ID = Pattern.compile("\"id\"\\s*:\\s*\"([^\"]+)\"");
 
     private MetadataLook() {}
 
-    /** Empty where the inventory names no ZooKeeper. */
+    /**
+     * Reads the ensemble and combines it with the inventory's new servers; empty if the inventory names no ZooKeeper.
+     */
     public static Optional<MetadataServers> at(Cluster cluster) {
         return cluster.match(cassandra -> Optional.empty(), MetadataLook::at);
     }
@@ -48,7 +50,10 @@ public final class MetadataLook {
                 Provisioning.of(cluster).zooKeeperSettings());
     }
 
-    /** Looked for near the root only: who protects anything protects that too. */
+    /**
+     * Finds the external paths that ACLs protect. Only the top two levels are checked, because an application that uses
+     * ACLs protects those too.
+     */
     private static List<String> guarded(List<Endpoint> servers, Optional<String> chroot) {
         try (MetadataTree tree = MetadataTree.of(servers)) {
             return ForeignZnodes.of(tree, chroot.orElse("/")).stream()
@@ -56,7 +61,7 @@ public final class MetadataLook {
                             || tree.children(path).stream().anyMatch(child -> tree.isGuarded(path + "/" + child)))
                     .toList();
         } catch (UnreachableKafkaException e) {
-            // That it cannot be reached is said elsewhere.
+            // An unreachable ensemble is reported by another finding.
             return List.of();
         }
     }
@@ -90,7 +95,10 @@ public final class MetadataLook {
                 .orElseGet(() -> stored(servers.get(0)));
     }
 
-    /** Reads {@code /zookeeper/config}, which needs no whitelist. Each server keeps its own wording of the members there. */
+    /**
+     * Reads {@code /zookeeper/config}, which needs no whitelist. Each server stores the member addresses there as they
+     * are written in its own configuration.
+     */
     private static EnsembleConfig stored(Endpoint server) {
         try (MetadataTree tree = MetadataTree.of(server)) {
             return tree.config().withAddressOf(server);

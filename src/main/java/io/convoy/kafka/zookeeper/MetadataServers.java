@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The ZooKeeper servers between which a cluster's metadata moves.
+ * The old and the new ZooKeeper servers of a Kafka cluster's migration.
  *
- * @param targets the servers that come, by the inventory
- * @param seen the ensemble in which the metadata is
- * @param promotion whether it hands its votes over
- * @param guarded znodes of others that Convoy may not delete, and so not their copies either
- * @param chosen the keys of {@code zoo.cfg} that {@code target.settings} sets
+ * @param targets the new servers that the inventory names
+ * @param ensemble the observed state of the ensemble that holds the metadata
+ * @param promotion whether that ensemble's votes can be transferred to the new servers
+ * @param protectedPaths the external znodes whose ACLs would keep Convoy from deleting their copies
+ * @param targetSettings the keys of {@code zoo.cfg} that {@code target.settings} sets
  */
 public record MetadataServers(
         ClusterName cluster,
@@ -34,7 +34,10 @@ public record MetadataServers(
 
     public static final String SOFTWARE = "zookeeper";
 
-    /** So many numbers are kept for each cluster that shares the ensemble: all may move at the same time. */
+    /**
+     * The number of server ids reserved for each cluster that shares the ensemble, so that all of them can migrate at
+     * the same time.
+     */
     static final int NUMBERS_A_CLUSTER = 10;
 
     public MetadataServers {
@@ -82,7 +85,7 @@ public record MetadataServers(
                 + NUMBERS_A_CLUSTER * sharing.headSet(cluster).size();
     }
 
-    /** The servers as nodes to be provisioned. */
+    /** Returns the new servers as nodes to provision. */
     public List<PlannedNode> nodes(String rack) {
         return servers().stream()
                 .map(server -> new PlannedNode(
@@ -94,12 +97,12 @@ public record MetadataServers(
                 .toList();
     }
 
-    /** What the new servers' settings are made of, apart from the members. */
+    /** Returns the inputs for the new servers' settings other than the member list. */
     public ServerSettings settings() {
         return new ServerSettings(seen.settings(), chosen, promotion.isPossible());
     }
 
-    /** The whole {@code zoo.cfg} of the servers while they observe. */
+    /** Returns the complete {@code zoo.cfg} of the new servers while they are observers. */
     public Map<String, String> observing() {
         Map<String, String> settings = settings().common();
         settings.putAll(seen.config().settings());
@@ -108,14 +111,14 @@ public record MetadataServers(
         return settings;
     }
 
-    /** The whole {@code zoo.cfg} of the servers once they are an ensemble of their own. */
+    /** Returns the complete {@code zoo.cfg} of the new servers once they form a separate ensemble. */
     public Map<String, String> alone() {
         Map<String, String> settings = settings().common();
         settings.putAll(voters());
         return settings;
     }
 
-    /** The {@code server.N} lines of the new servers as voters. */
+    /** Returns the {@code server.N} entries of the new servers as voters. */
     public Map<String, String> voters() {
         return lines("participant");
     }
@@ -129,7 +132,7 @@ public record MetadataServers(
         return lines;
     }
 
-    /** What the new brokers are given as {@code zookeeper.connect}: the new servers only. */
+    /** Returns the new brokers' {@code zookeeper.connect}, which lists only the new servers. */
     public String connect() {
         return targets.stream().map(Endpoint::toString).collect(Collectors.joining(","))
                 + source.chroot().orElse("");

@@ -16,7 +16,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/** The tree of znodes of a ZooKeeper ensemble, as one of these servers shows it. */
+/** Reads and changes the znodes of a ZooKeeper ensemble through a session with one of its servers. */
 final class MetadataTree implements AutoCloseable {
 
     private static final int ANSWER_SECONDS = 10;
@@ -36,7 +36,7 @@ final class MetadataTree implements AutoCloseable {
         return new MetadataTree(ZooKeeperSession.open(servers, ZooKeeper::new));
     }
 
-    /** Returns when a server has seen all that its leader had seen. */
+    /** Blocks until the given server has caught up with its leader. */
     static void catchUp(Endpoint server) {
         try (MetadataTree tree = of(server)) {
             tree.sync();
@@ -49,7 +49,7 @@ final class MetadataTree implements AutoCloseable {
                 () -> new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
     }
 
-    /** Returns when this server has seen all that its leader had seen. */
+    /** Blocks until the connected server has caught up with its leader. */
     void sync() {
         CompletableFuture<Integer> answer = new CompletableFuture<>();
         client.sync("/", (code, path, context) -> answer.complete(code), null);
@@ -62,7 +62,7 @@ final class MetadataTree implements AutoCloseable {
         });
     }
 
-    /** The znode's data as text; empty when there is no such znode. */
+    /** Reads the znode's data as text; empty if the znode does not exist. */
     Optional<String> text(String path) {
         return asked("reading " + path, () -> {
             try {
@@ -78,7 +78,7 @@ final class MetadataTree implements AutoCloseable {
         return asked("looking for " + path, () -> client.exists(path, false) != null);
     }
 
-    /** Names of what is right below; empty when there is no such znode. */
+    /** Lists the names of the znode's children, sorted; empty if the znode does not exist. */
     List<String> children(String path) {
         return asked("listing " + path, () -> {
             try {
@@ -89,7 +89,7 @@ final class MetadataTree implements AutoCloseable {
         });
     }
 
-    /** Whether not everybody may delete what is right below. */
+    /** Returns whether the znode's ACL keeps an anonymous client from deleting its children. */
     boolean isGuarded(String path) {
         return asked("reading who may change " + path, () -> {
             try {
@@ -102,7 +102,7 @@ final class MetadataTree implements AutoCloseable {
         });
     }
 
-    /** How many znodes are there, with it and below it; none when there is no such znode. */
+    /** Counts the znode and all its descendants; 0 if it does not exist. */
     int count(String path) {
         return asked("counting " + path, () -> {
             try {
@@ -113,7 +113,7 @@ final class MetadataTree implements AutoCloseable {
         });
     }
 
-    /** Makes a znode that goes when this connection closes. */
+    /** Creates an ephemeral znode, which is deleted when this session closes. */
     void put(String path) {
         asked(
                 "creating " + path,
@@ -121,9 +121,10 @@ final class MetadataTree implements AutoCloseable {
     }
 
     /**
-     * Deletes it and all that is below.
+     * Deletes the znode and all its descendants.
      *
-     * @return whether it is gone; one whose ephemeral znodes expire meanwhile is not, and goes when tried again
+     * @return whether the znode is gone; if ephemeral descendants expire during the deletion it remains, and a retry
+     *     deletes it
      */
     boolean delete(String path) {
         return asked("deleting " + path, () -> {

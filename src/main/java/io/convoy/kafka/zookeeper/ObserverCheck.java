@@ -13,14 +13,14 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
- * Compares what a new ZooKeeper server reports with its order. Pure.
+ * Compares the mode and the settings that a new ZooKeeper server reports with those that the plan specifies.
  *
- * @param allowed those of {@link ServerSettings#COMMANDS} that it answers
- * @param settings its answer to {@code conf}
+ * @param allowedCommands the commands of {@link ZooKeeperSettings#REQUIRED_COMMANDS} that the server answers
+ * @param settings the server's response to {@code conf}
  */
 record ObserverCheck(PlannedServer server, Condition condition, List<String> allowed, Map<String, String> settings) {
 
-    /** Lower values than ordered refuse brokers' connections, or shorten their sessions. */
+    /** Settings for which a value below the planned one rejects the brokers' connections or shortens their sessions. */
     private static final Set<String> CRITICAL_IF_LOWER = Set.of("maxClientCnxns", "maxSessionTimeout");
 
     void addTo(SettingsComparison comparison, Map<String, String> ordered) {
@@ -73,7 +73,7 @@ record ObserverCheck(PlannedServer server, Condition condition, List<String> all
                         .isPresent();
     }
 
-    /** Zero means no limit. */
+    /** Parses a limit, in which zero means unlimited. */
     private static long limit(String value) {
         long number = Long.parseLong(value);
         return number <= 0 ? Long.MAX_VALUE : number;

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Carries out {@link VotePromotion}, one reconfiguration at a time, once no broker needs the old servers any more. */
+/** Executes the {@link VotePromotion}, one reconfiguration per poll, once no broker needs the old servers any more. */
 @Singleton
 class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
@@ -35,7 +35,7 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
     private final KafkaConnections links;
     private final Reconfiguring reconfiguring;
 
-    /** Has one change carried out by these servers, for a super user. */
+    /** Submits one membership change to these servers as the superuser. */
     interface Reconfiguring {
         void carryOut(Next.Change change, List<Endpoint> servers, SecretReference credentials);
     }
@@ -100,7 +100,10 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
                 SOON);
     }
 
-    /** The old servers know the super user; the new ones may not. Those that have lost their votes still pass on what they are asked. */
+    /**
+     * Prefers the old servers, because the new ones may not know the superuser. A server that has lost its vote still
+     * forwards requests to the leader.
+     */
     private static List<Endpoint> doors(VotePromotion course) {
         List<Endpoint> old = serving(course.leaving());
         return old.isEmpty() ? serving(course.coming()) : old;
@@ -131,7 +134,10 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         return judgeClients(step, server -> FourLetterCommands.clients(server.at()));
     }
 
-    /** Blocked while an old server reports a client. A server that reports nothing is named as not checked. */
+    /**
+     * Blocks the step while an old server reports a client. A server that does not report its clients is named in the
+     * evidence as not checked.
+     */
     static Outcome judgeClients(PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {
         Set<String> clients = new TreeSet<>();
         List<PlannedServer> unchecked = new ArrayList<>();

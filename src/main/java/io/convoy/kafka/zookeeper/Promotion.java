@@ -12,10 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Whether an ensemble's votes can be handed over to the new servers, so that it goes on as one; if not, these part with it. Pure.
+ * States whether a ZooKeeper ensemble's votes can be transferred to the new servers, so that it remains one ensemble.
+ * If they cannot, the new servers are forked off instead.
  *
- * @param leaving who votes now; unknown where the inventory alone speaks against it
- * @param objections what speaks against it
+ * @param oldVoters the current voters; empty if the inventory alone rules out the transfer
+ * @param blockers the reasons against the transfer
  */
 public record Promotion(List<PlannedServer> leaving, List<Objection> objections) {
 
@@ -25,12 +26,12 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
     }
 
     /**
-     * An ensemble, as its servers say of themselves.
+     * The membership of an ensemble, as its servers report it.
      *
-     * @param silent those of the inventory that do not say it
-     * @param servers the others, by their number
-     * @param configs by which these run
-     * @param foreign paths of znodes of others
+     * @param unresponsiveServers the inventory's servers that do not answer both {@code conf} and {@code cons}
+     * @param servers the other servers, by id
+     * @param configs the configurations with which those servers run
+     * @param externalPaths the paths of znodes that belong to other applications
      */
     record Seen(
             List<Endpoint> silent,
@@ -38,7 +39,7 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
             List<EnsembleConfig> configs,
             List<String> foreign) {
 
-        /** Servers that belong to it, and that the inventory does not name. */
+        /** Returns the ids of the ensemble's members that the inventory does not name. */
         Set<Integer> unnamed() {
             Set<Integer> unnamed = new TreeSet<>();
             configs.forEach(config -> unnamed.addAll(config.servers().keySet()));
@@ -46,7 +47,10 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
             return unnamed;
         }
 
-        /** Who is elected tells a version to all, and those keep it that go by reconfigurations. */
+        /**
+         * Returns whether all servers report the same configuration version. An elected leader sends its version to all
+         * servers, but only those with reconfiguration enabled adopt it.
+         */
         boolean isOfOneMind() {
             return configs.stream().map(EnsembleConfig::version).distinct().count() == 1;
         }
@@ -56,7 +60,7 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
         return objections.isEmpty();
     }
 
-    /** As far as the inventory says. */
+    /** Assesses the transfer from the inventory alone. */
     public static Promotion byInventory(KafkaMetadata source) {
         List<Objection> objections = new ArrayList<>();
         if (!source.sharedWith().isEmpty()) {
@@ -73,7 +77,7 @@ public record Promotion(List<PlannedServer> leaving, List<Objection> objections)
         return new Promotion(List.of(), objections);
     }
 
-    /** As far as its servers say. */
+    /** Assesses the transfer from what the servers report. */
     static Promotion of(Seen seen) {
         List<Objection> objections = new ArrayList<>();
         if (!seen.silent().isEmpty()) {

@@ -14,12 +14,15 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds out whether an ensemble would hand its votes over; changes nothing. */
+/** Determines whether a ZooKeeper ensemble's votes can be transferred to new servers. It changes nothing. */
 final class PromotionLook {
 
     private PromotionLook() {}
 
-    /** Asks nobody where the inventory speaks against it, or the ensemble is ill: then the plan is blocked anyway. */
+    /**
+     * Assesses the ensemble. No server is contacted if the inventory rules out the transfer, or if the ensemble is
+     * unhealthy, which blocks the plan anyway.
+     */
     static Promotion at(KafkaMetadata source, EnsembleView view) {
         Promotion byInventory = Promotion.byInventory(source);
         if (!byInventory.isPossible()) {
@@ -56,7 +59,7 @@ final class PromotionLook {
         }
     }
 
-    /** Each of them may be the one that is asked in the end. */
+    /** Checks on every server that the superuser may reconfigure, because any of them may receive the real request. */
     private static List<Objection> refusals(KafkaMetadata source, SecretReference credentials) {
         List<Objection> refusals = new ArrayList<>();
         for (Endpoint server : source.servers()) {

@@ -13,14 +13,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether two ensembles of which one came out of the other have nothing to do with each other any more. As long as they do, what
- * is deleted here is deleted there.
+ * The observations that show whether a forked ensemble is fully separate from the original. Until it is, a deletion in
+ * one ensemble also happens in the other.
  *
- * @param own the servers of the ensemble that shall be on its own
- * @param members who belongs to it, by the word of each of its servers: {@code /zookeeper/config} on a leader may tell of the past
- * @param states of its servers
- * @param learners the counters of its leader
- * @param heard servers of one side that have heard of what was written on the other
+ * @param newServers the servers of the ensemble that should be separate
+ * @param memberships the membership that each of them reports; {@code /zookeeper/config} is not used, because on a
+ *     leader it may be outdated
+ * @param states the states of these servers
+ * @param leaderCounters the {@code mntr} counters of their leader
+ * @param serversThatSawProbe the servers of either ensemble that saw a znode written to the other
  */
 record Separation(
         List<PlannedServer> own,
@@ -39,7 +40,7 @@ record Separation(
         heard = List.copyOf(heard);
     }
 
-    /** What speaks against it; empty when it is proven. */
+    /** Returns the reasons to doubt the separation; empty if it is proven. */
     List<String> doubts() {
         List<String> doubts = new ArrayList<>();
         if (!heard.isEmpty()) {

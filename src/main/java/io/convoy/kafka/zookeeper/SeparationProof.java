@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds out on the servers themselves whether two ensembles hear of each other; leaves nothing behind. */
+/**
+ * Tests whether writes to one ZooKeeper ensemble reach another, by writing an ephemeral znode to each. It leaves no
+ * data behind.
+ */
 record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run) {
 
     static final String PROBE = "/convoy-probe-";
@@ -21,7 +24,7 @@ record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run
         return standing(own, heard);
     }
 
-    /** How an ensemble stands, as its servers say of themselves. */
+    /** Reads the states, memberships and leader counters that the ensemble's servers report. */
     static Separation standing(List<PlannedServer> own, List<Endpoint> heard) {
         List<Endpoint> servers = own.stream().map(PlannedServer::at).toList();
         List<ServerState> states =
@@ -35,7 +38,10 @@ record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run
                 own, servers.stream().map(FourLetterCommands::membership).toList(), states, learners, heard);
     }
 
-    /** Which servers over there see a znode that is written here, after each has caught up with its leader. */
+    /**
+     * Writes a znode through one group of servers, and returns the servers of the other group that see it after
+     * catching up with their leader.
+     */
     private List<Endpoint> hear(String side, List<Endpoint> here, List<Endpoint> there) {
         String probe = PROBE + side + "-" + run;
         try (MetadataTree tree = MetadataTree.of(here)) {

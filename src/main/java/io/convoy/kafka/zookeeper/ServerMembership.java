@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lets no ZooKeeper server go that has a vote, by the word of those that stay. */
+/** Prevents the deletion of a ZooKeeper server that still has a vote, according to the servers that remain. */
 @Singleton
 final class ServerMembership implements Membership {
 
@@ -56,7 +56,10 @@ final class ServerMembership implements Membership {
         return nodes.stream().flatMap(node -> node.address().stream()).collect(Collectors.toSet());
     }
 
-    /** The first of these that decides something; the ensemble may know it by another name than the inventory. Pure. */
+    /**
+     * Finds the first of these nodes that is a voter. It matches by id as well as by address, because the ensemble may
+     * know a node by another name than the inventory.
+     */
     static Optional<PlannedNode> voting(EnsembleConfig config, List<PlannedNode> nodes) {
         Set<String> voters = config.voters().stream()
                 .map(id -> config.servers().getOrDefault(id, "").replaceFirst(":.*", ""))

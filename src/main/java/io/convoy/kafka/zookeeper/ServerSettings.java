@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The part of the new ZooKeeper servers' {@code zoo.cfg} that does not depend on the ensemble's members. Pure.
+ * The part of the new ZooKeeper servers' {@code zoo.cfg} that does not depend on the ensemble's members.
  *
- * @param source the effective settings of an old server; empty where they cannot be read
- * @param chosen what {@code target.settings} sets
+ * @param sourceSettings the effective settings of an old server; empty if they cannot be read
+ * @param targetSettings the ZooKeeper settings in {@code target.settings}
  * @param takesOverVotes whether the servers get their votes by reconfiguration instead of a fork
  */
 public record ServerSettings(Map<String, String> source, Map<String, String> chosen, boolean takesOverVotes) {
@@ -38,7 +38,7 @@ public record ServerSettings(Map<String, String> source, Map<String, String> cho
         chosen = Map.copyOf(chosen);
     }
 
-    /** Returns a new, modifiable map. */
+    /** Returns the settings that all new servers share, in a new, modifiable map. */
     Map<String, String> common() {
         Map<String, String> settings = new TreeMap<>(TIMING);
         source.forEach((key, value) -> {
@@ -51,7 +51,7 @@ public record ServerSettings(Map<String, String> source, Map<String, String> cho
         // off too.
         settings.put("admin.enableServer", "false");
         settings.putAll(chosen);
-        // Otherwise a configuration with a single voter is refused, or runs standalone.
+        // Otherwise ZooKeeper rejects a configuration with a single voter, or runs it standalone.
         settings.put("standaloneEnabled", "false");
         if (takesOverVotes) {
             settings.put("reconfigEnabled", "true");
@@ -59,14 +59,17 @@ public record ServerSettings(Map<String, String> source, Map<String, String> cho
         return settings;
     }
 
-    /** The limits that are neither read from the source nor chosen, so that defaults apply. */
+    /**
+     * Lists the limits that are neither read from the source nor set in {@code target.settings}, so that defaults
+     * apply.
+     */
     public List<String> assumed() {
         return LIMITS.stream()
                 .filter(key -> !source.containsKey(key) && !chosen.containsKey(key))
                 .toList();
     }
 
-    /** The choices in {@code target.settings} with which the move cannot work. */
+    /** Returns a blocker for each entry of {@code target.settings} with which the migration cannot work. */
     public List<Objection> objections() {
         List<Objection> objections = new ArrayList<>();
         new TreeMap<>(chosen).forEach((key, value) -> objection(key, value).ifPresent(objections::add));
@@ -91,7 +94,10 @@ public record ServerSettings(Map<String, String> source, Map<String, String> cho
         return Optional.empty();
     }
 
-    /** ZooKeeper adds {@code srvr} to every whitelist. */
+    /**
+     * Returns whether the whitelist allows {@code conf} and {@code mntr}. ZooKeeper adds {@code srvr} to every
+     * whitelist.
+     */
     private static boolean allowsWhatConvoyNeeds(String whitelist) {
         List<String> commands = List.of(whitelist.strip().split("\\s*,\\s*", -1));
         return commands.contains("*") || commands.containsAll(List.of("conf", "mntr"));

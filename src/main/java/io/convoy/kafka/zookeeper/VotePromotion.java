@@ -12,21 +12,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Gives the votes of a ZooKeeper ensemble to other servers by reconfigurations that change one vote each.
+ * Decides the next reconfiguration that transfers a ZooKeeper ensemble's votes to new servers, one vote at a time.
  *
  * <ol>
- *   <li>New servers get their votes, one at a time.
- *   <li>Old ones lose theirs, one at a time: those that are down first, the leader last.
+ * <li>The new servers get their votes.
+ * <li>The old servers lose theirs: those that are down first, and the leader last.
  * </ol>
  *
- * Nothing follows before every server that answers has taken over what was there before, which none does whose
- * {@code reconfigEnabled} is not true: so two that are a step apart always share a majority. No vote changes unless most of those who
- * vote afterwards are up. What is next follows from what the servers say, and from nothing else: whoever looks again after an answer
- * was lost sees whether it was done. Pure.
+ * <p>The next change waits until every responding server has adopted the previous one, which requires {@code
+ * reconfigEnabled=true}. So two configurations in use differ by one step and always share a majority. A change also
+ * requires that a majority of the resulting voters is up. The decision depends only on what the servers report, so
+ * after a lost response the next poll sees whether the change was applied.
  *
- * @param coming the servers that shall vote
- * @param lines of these, as a reconfiguration names them, by {@code server.N}
- * @param leaving the servers that shall not
+ * @param newServers the servers that are to get a vote
+ * @param serverEntries their reconfiguration entries, keyed by {@code server.N}
+ * @param oldServers the servers that are to lose their vote
  */
 record VotePromotion(List<Member> coming, Map<String, String> lines, List<Member> leaving) {
 
@@ -36,7 +36,7 @@ record VotePromotion(List<Member> coming, Map<String, String> lines, List<Member
         leaving = List.copyOf(leaving);
     }
 
-    /** A server as it was seen, and by which configuration it runs. */
+    /** A server with its observed mode and the configuration with which it runs. */
     record Member(PlannedServer server, Condition condition, EnsembleConfig config) {
 
         int id() {
@@ -59,20 +59,20 @@ record VotePromotion(List<Member> coming, Map<String, String> lines, List<Member
         }
     }
 
-    /** What is to be done now. */
+    /** The next action of the transfer. */
     sealed interface Next {
 
         /**
-         * Reconfigure, if the ensemble still goes by this version.
+         * Reconfigure the ensemble, provided that its configuration still has this version.
          *
-         * @param joining the line of a server
-         * @param leaving the number of one
+         * @param joining the {@code server.N} entry of the server to add
+         * @param leaving the id of the server to remove
          */
         record Change(long version, Optional<String> joining, Optional<Integer> leaving) implements Next {}
 
         record Wait(String reason) implements Next {}
 
-        /** It cannot be done safely as things are. */
+        /** The transfer cannot continue safely in the current state. */
         record Refuse(String reason) implements Next {}
 
         record Promoted() implements Next {}

@@ -13,7 +13,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Opens clients of ZooKeeper that are connected. */
+/** Opens ZooKeeper clients and waits until they are connected. */
 final class ZooKeeperSession {
 
     private static final int SESSION_MILLIS = 15_000;
@@ -21,12 +21,12 @@ final class ZooKeeperSession {
 
     private ZooKeeperSession() {}
 
-    /** Makes a client of one kind. */
+    /** Creates a ZooKeeper client of a particular class. */
     interface Opening<C extends ZooKeeper> {
         C open(String connect, int sessionMillis, Watcher watcher) throws IOException;
     }
 
-    /** Of whichever of these servers answers. */
+    /** Returns a client that is connected to any one of these servers. */
     static <C extends ZooKeeper> C open(List<Endpoint> servers, Opening<C> opening) {
         String connect = servers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         CompletableFuture<Void> connected = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 /**
- * Moves the metadata of a cluster between ZooKeeper servers. Its doors are {@link MetadataServers} and {@link Promotion}.
+ * Migrates a Kafka cluster's metadata to new ZooKeeper servers. The entry points are {@link ZooKeeperMigration} and
+ * {@link PromotionAssessment}.
  */
 @NullMarked
 package io.convoy.kafka.zookeeper;

@@ -58,12 +58,14 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Carries out single steps on a lab's Kafka cluster, as the runner would, without a server. */
+/** Runs single steps on a Kafka cluster in the lab, as the engine would, but without a Convoy server. */
 public final class KafkaRig implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    /** Of whom nothing is known, and who need not be away for long to be believed to be. */
+    /**
+     * Client constraints that state nothing except a quiet time of three seconds, after which a client counts as gone.
+     */
     private static final Target.Clients CLIENTS = new Target.Clients(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(3)));
 
@@ -91,7 +93,7 @@ public final class KafkaRig implements AutoCloseable {
         this(cluster(source, metadata, target(source, destination, strategy, zookeeperServers, CLIENTS)));
     }
 
-    /** The same cluster, with controllers on both sides that are no brokers. */
+    /** Returns a rig for the same cluster with dedicated controllers in both the source and the target. */
     public KafkaRig withControllers(KafkaLayout old, KafkaLayout fresh) {
         return new KafkaRig(new KafkaCluster(
                 cluster.profile(),
@@ -136,7 +138,7 @@ public final class KafkaRig implements AutoCloseable {
                 UnreachableKafkaException.class::isInstance);
     }
 
-    /** Of a move by a MirrorMaker whose copies are called after the source. */
+    /** Returns a rig for a MirrorMaker migration whose copied topics have the source's name as a prefix. */
     public static KafkaRig prefixed(KafkaLayout source, KafkaLayout destination) {
         Target.Clients clients = new Target.Clients(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(true), Optional.empty());
@@ -185,12 +187,12 @@ public final class KafkaRig implements AutoCloseable {
         return cluster;
     }
 
-    /** Another one for the same cluster, reached in these ways. */
+    /** Returns a rig for the same cluster with the given access settings for the source and the target. */
     public KafkaRig reachedBy(Access access, Optional<Access> ofTarget) {
         return new KafkaRig(with(cluster, Optional.of(access), target -> target.access(ofTarget)));
     }
 
-    /** Another one for the same cluster, with a canary that writes there. */
+    /** Returns a rig for the same cluster whose canary writes to the given topic. */
     public KafkaRig withCanary(String topic) {
         return new KafkaRig(withCanary(cluster, topic));
     }
@@ -199,7 +201,7 @@ public final class KafkaRig implements AutoCloseable {
         return with(cluster, cluster.access(), target -> target.canaryTopic(topic));
     }
 
-    /** Another one for the same cluster, whose MirrorMaker has so many processes. */
+    /** Returns a rig for the same cluster with the given number of MirrorMaker workers. */
     public KafkaRig withMirrorWorkers(int workers) {
         return new KafkaRig(withMirrorWorkers(cluster, workers));
     }
@@ -208,12 +210,12 @@ public final class KafkaRig implements AutoCloseable {
         return with(cluster, cluster.access(), target -> target.mirrorWorkers(workers));
     }
 
-    /** The same cluster, whose inventory has these {@code target.settings}. */
+    /** Returns a rig for the same cluster with the given {@code target.settings}. */
     public KafkaRig withTargetSettings(Map<String, String> settings) {
         return new KafkaRig(withChoices(cluster, Optional.empty(), settings));
     }
 
-    /** The same cluster, whose inventory has this {@code target.version}. */
+    /** Returns a rig for the same cluster with the given {@code target.version}. */
     public KafkaRig withTargetVersion(String version) {
         return new KafkaRig(withChoices(cluster, Optional.of(version), Map.of()));
     }
@@ -248,17 +250,17 @@ public final class KafkaRig implements AutoCloseable {
         return throttles;
     }
 
-    /** Of a Convoy that has just been started and knows what the one before it has kept. */
+    /** Returns a new handler, as after a restart of Convoy. It knows only what earlier handlers have stored. */
     public MovePartitionsHandler mover() {
         return mover(canaries);
     }
 
-    /** The same, told by others what producers feel. */
+    /** Returns a new handler that takes producer latency from the given source instead of the canaries. */
     public MovePartitionsHandler mover(ProducerLatency pulse) {
         return new MovePartitionsHandler(links, settled, new Throttling(throttles), pulse);
     }
 
-    /** The same, which gives up brokers that are down much sooner. */
+    /** Returns a new handler that treats a broker as permanently lost after the given downtime. */
     public MovePartitionsHandler mover(Duration forGood) {
         return ImpatientMover.of(links, settled, new Throttling(throttles), canaries, forGood);
     }
@@ -284,7 +286,7 @@ public final class KafkaRig implements AutoCloseable {
         return patiently(() -> links.to(cluster).quorum());
     }
 
-    /** While the active controller changes, a broker may not answer for a while. */
+    /** Retries the query until it has a result, because a broker may not answer while the active controller changes. */
     private static <T> T patiently(Callable<Optional<T>> question) {
         return await().atMost(LIMIT)
                 .ignoreException(UnreachableKafkaException.class)
@@ -292,22 +294,22 @@ public final class KafkaRig implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** From now on the run is being rolled back. */
+    /** Makes all later polls part of a rollback. */
     public void turnBack() {
         driver.turnBack();
     }
 
-    /** Until it is done; fails at any other end. */
+    /** Polls the step until it is done, and returns its evidence. The test fails if the step fails. */
     public <S extends Step> List<String> complete(StepHandler<S, ?> handler, S step) {
         return driver.complete(handler, step);
     }
 
-    /** Calls the handler until its outcome is as wished. */
+    /** Starts the step with empty memory, and polls it until its outcome meets the condition. */
     public <S extends Step> Outcome until(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         return driver.until(handler, step, wish);
     }
 
-    /** The same, and what the handler asked to be told is not forgotten. */
+    /** Polls the step until its outcome meets the condition, keeping the step memory of earlier polls. */
     public <S extends Step> Outcome goOn(StepHandler<S, ?> handler, S step, Predicate<Outcome> wish) {
         return driver.goOn(handler, step, wish);
     }
@@ -318,7 +320,7 @@ public final class KafkaRig implements AutoCloseable {
         links.close();
     }
 
-    /** Outlives handlers, as the database does. */
+    /** Stores assignment decisions in memory. Like the database, it outlives the handlers. */
     private static final class Remembered implements AssignmentDecisions {
 
         private final Map<RunId, AssignmentDecision> kept = new ConcurrentHashMap<>();
@@ -334,7 +336,7 @@ public final class KafkaRig implements AutoCloseable {
         }
     }
 
-    /** Which brokers every partition is assigned to. */
+    /** Returns the assigned brokers of every partition. */
     public Map<PartitionId, List<BrokerId>> replicas() {
         return look().partitions().stream()
                 .collect(Collectors.toMap(
@@ -350,7 +352,7 @@ public final class KafkaRig implements AutoCloseable {
                 .toList();
     }
 
-    /** What a step that waits tells those who look. */
+    /** Matches an outcome that is waiting, or needs an operator, and whose progress detail contains the text. */
     public static Predicate<Outcome> says(String words) {
         return outcome -> (outcome instanceof Outcome.Waiting waiting
                         && waiting.progress().detail().contains(words))
@@ -358,7 +360,7 @@ public final class KafkaRig implements AutoCloseable {
                         && needs.progress().detail().contains(words));
     }
 
-    /** The driver of this rig's run, with its notes. */
+    /** Returns the driver of this rig's run, which holds the run notes. */
     public StepDriver driver() {
         return driver;
     }

@@ -33,7 +33,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Answers for a simulated cluster of any size what a move asks between two looks at everything. It keeps settings, and moves nothing. */
+/**
+ * A fake Kafka admin client for a simulated cluster of any size. It answers the calls that a reassignment makes between
+ * two full cluster reads. It stores configuration changes but moves no replicas.
+ */
 public final class SimulatedAdmin {
 
     private final SimulatedCluster cluster;
@@ -57,7 +60,7 @@ public final class SimulatedAdmin {
         return new LiveCluster(admin, Duration.ofMinutes(1), new Refusals(way, () -> {}));
     }
 
-    /** To be read and changed. */
+    /** Returns the topic's settings as a mutable map, which the test may change. */
     public Map<String, String> settingsOf(String topic) {
         return settingsOf(new ConfigResource(ConfigResource.Type.TOPIC, topic));
     }
@@ -66,7 +69,7 @@ public final class SimulatedAdmin {
         return settings.computeIfAbsent(resource, unset -> new HashMap<>());
     }
 
-    /** Of all topics and brokers. */
+    /** Returns the values of all settings of all topics and brokers. */
     public List<String> values() {
         return settings.values().stream().flatMap(own -> own.values().stream()).toList();
     }
@@ -88,7 +91,7 @@ public final class SimulatedAdmin {
                     case "electLeaders" -> List.of(KafkaFuture.completedFuture(Map.of()));
                     default -> throw new AssertionError(admin.getClass() + " was asked " + call.getName());
                 };
-        // Kafka lets nobody else make its results.
+        // Kafka's result classes have no public constructors.
         Constructor<?> result = Arrays.stream(call.getReturnType().getDeclaredConstructors())
                 .filter(way -> way.getParameterCount() == parts.size())
                 .findFirst()

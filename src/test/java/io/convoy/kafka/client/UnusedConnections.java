@@ -2,7 +2,7 @@ package io.convoy.kafka.client;
 
 import java.util.Map;
 
-/** Gives handlers their {@link KafkaConnections} in tests that never ask a broker. */
+/** Provides {@link KafkaConnections} for handlers in tests that never contact a broker. */
 public final class UnusedConnections {
 
     private UnusedConnections() {}

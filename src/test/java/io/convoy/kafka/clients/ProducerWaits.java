@@ -5,7 +5,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.client.KafkaConnections;
 import java.util.Optional;
 
-/** What brokers tell of their producers, for tests that have brokers. */
+/** Reads the producer latency that brokers report, for tests with running brokers. */
 public final class ProducerWaits {
 
     private ProducerWaits() {}

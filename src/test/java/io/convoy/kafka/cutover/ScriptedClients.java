@@ -38,7 +38,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A cluster whose clients a test changes between polls, with the cutover step and the guard of one run. */
+/**
+ * Fakes a cluster whose clients a test changes between polls. It runs the cutover step and the guard against returning
+ * clients within one run.
+ */
 final class ScriptedClients implements ClientSampler {
 
     static final String OLD_BROKER = "dc-old-1";
@@ -91,7 +94,7 @@ final class ScriptedClients implements ClientSampler {
         now = now.plus(time);
     }
 
-    /** Polls the cutover step four seconds after the last poll. Its quiet time is ten seconds. */
+    /** Polls the cutover step four seconds after the last poll. The step's quiet time is ten seconds. */
     Outcome poll() {
         return poll(Optional.empty());
     }
@@ -112,7 +115,7 @@ final class ScriptedClients implements ClientSampler {
         return new LeaveClientsHandler(this).advance(step, context(answer));
     }
 
-    /** Checks the guards as the runner does before it polls the step that stops the old brokers. */
+    /** Checks the guards as the engine does before it polls the step that stops the old brokers. */
     Optional<Outcome> checkBeforeRetirement() {
         int index = indexOf(RetireNodes.class);
         return new DeletionGuards(List.of(new ReturnedClientsGuard(this)))

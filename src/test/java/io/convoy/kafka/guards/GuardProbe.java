@@ -29,10 +29,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Polls one guard at a step of a plan, as the runner does before the step's handler. */
+/** Checks one guard at a step of a plan, as the engine does before it calls the step's handler. */
 public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, DeletionGuard guard) {
 
-    /** Returns what the guard says; empty if the step may act. */
+    /**
+     * Returns the guard's outcome, or empty if the step may proceed.
+     *
+     * @param stepName the step's id without its number
+     */
     public Optional<Outcome> check(String word, Direction direction) {
         PlannedStep planned = plan.steps().stream()
                 .filter(step -> step.id().word().equals(word))
@@ -51,7 +55,7 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
         return new DeletionGuards(List.of(guard)).check(step, position, context);
     }
 
-    /** Returns the names of the objections. */
+    /** Returns the names of the guard's objections to the step. */
     public List<String> listObjections(String word, Direction direction) {
         return check(word, direction).stream()
                 .flatMap(outcome -> StepObjections.listIn(outcome).stream())
@@ -59,19 +63,19 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
                 .toList();
     }
 
-    /** Polls until the guard lets the step act. */
+    /** Polls the guard until it lets the step proceed. */
     public void awaitConsent(String word, Direction direction) {
         await().atMost(Duration.ofMinutes(3))
                 .ignoreException(UnreachableKafkaException.class)
                 .until(() -> check(word, direction), Optional::isEmpty);
     }
 
-    /** Names a loss as an override does. */
+    /** Accepts the named loss, as an operator's override does. */
     public void acceptLoss(String type, String name) {
         Waiver.keep(notes, new Waiver(StepObjection.loss(type, name, ""), "test", "test", Instant.now()));
     }
 
-    /** Deletes the step's nodes in the lab, and asks the guard before each poll of the provisioner. */
+    /** Deletes the step's nodes in the lab, and checks the guard before each poll of the provisioner. */
     public void retire(String word) {
         RetireNodes step = new LabSteps(plan, cluster).apply(word, RetireNodes.class);
         Provisioner provisioner = TestLab.provisioner();

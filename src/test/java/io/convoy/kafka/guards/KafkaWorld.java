@@ -13,13 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the simulated worlds of all Kafka strategies share: the plan, the steps without effect, and the record of lost data. */
+/**
+ * The base class of the simulated worlds for all Kafka strategies. It holds the plan, the steps without effect, and the
+ * record of lost data.
+ */
 abstract class KafkaWorld implements ModelWorld, ClusterContents.Source {
 
     static final Outcome DONE = Outcome.done();
     static final Outcome UNDER_WAY = Outcome.waiting("under way", Duration.ZERO);
 
-    /** Steps that touch no topic and no disk. */
+    /** The tags of the steps that change no topic and no disk. */
     private static final Set<String> WITHOUT_EFFECT = Set.of(
             "await-quiet",
             "await-writes",
@@ -49,7 +52,9 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Source {
     private final ChangePlan plan;
     private final Cluster cluster;
 
-    /** Each piece of destroyed data, with the losses of which any one names it. */
+    /**
+     * Maps each piece of destroyed data to the names of the losses that cover it. Accepting any one of them is enough.
+     */
     private final Map<String, Set<String>> destroyed = new TreeMap<>();
 
     KafkaWorld(ChangePlan plan, Cluster cluster) {
@@ -79,7 +84,11 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Source {
         destroyed.put(data, names);
     }
 
-    /** @param wholeSide the name of the worst-case loss of the guard that protects the topic */
+    /**
+     * Records that a topic's data was destroyed.
+     *
+     * @param worstCaseLoss the name of the worst-case loss of the guard that protects the topic
+     */
     void recordLoss(SimulatedKafka.Topic topic, String wholeSide) {
         Set<String> names = new HashSet<>(Set.of("topic:" + topic.name, wholeSide));
         if (topic.name.startsWith("hr.")) {

@@ -5,7 +5,7 @@ import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
 import java.util.function.Function;
 
-/** Reports the state of nodes, and fails the test if a guard tries to change one. */
+/** A provisioner that only reports the state of nodes. It fails the test if a guard tries to change one. */
 record ObservingProvisioner(Function<NodeOrder, ProvisionState> states) implements Provisioner {
 
     @Override

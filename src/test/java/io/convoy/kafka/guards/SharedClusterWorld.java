@@ -25,13 +25,16 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Old and new brokers in one cluster. As in the real steps, only the topics that Convoy can list are moved or checked. */
+/**
+ * Simulates old and new brokers in one cluster. As in the real steps, only the topics that Convoy can list are moved or
+ * checked.
+ */
 final class SharedClusterWorld extends KafkaWorld {
 
     private final SimulatedKafka kafka = new SimulatedKafka();
     private final List<Integer> newBrokers;
 
-    /** The paths of other users in the new ZooKeeper ensemble, and whether the old ensemble has them. */
+    /** Maps each path of another application in the new ZooKeeper ensemble to whether the old ensemble also has it. */
     private final Map<String, Boolean> znodes = new TreeMap<>(Map.of("/neighbour", true));
 
     SharedClusterWorld(ChangePlan plan, SharedClusterMigration move) {
@@ -81,7 +84,11 @@ final class SharedClusterWorld extends KafkaWorld {
                 : List.of();
     }
 
-    /** Returns whether no listed topic is left on these brokers. */
+    /**
+     * Moves the visible topics off the brokers.
+     *
+     * @return whether the brokers held no visible topic before the call
+     */
     private boolean moveFrom(List<Integer> leaving) {
         List<Integer> staying =
                 kafka.up.stream().filter(id -> !leaving.contains(id)).toList();

@@ -23,22 +23,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One simulated cluster. Each topic has one partition, and one consumer group commits for all of them. */
+/** A simulated Kafka cluster. Each topic has one partition, and one consumer group commits offsets for all of them. */
 final class SimulatedKafka implements ClusterContents {
 
     static final String HIDDEN_PATTERN = "hr.*";
 
-    /** A topic. An ACL hides it if its name matches {@link #HIDDEN_PATTERN}. */
+    /** A simulated topic. An ACL can hide it if its name matches {@link #HIDDEN_PATTERN}. */
     static final class Topic {
         final String name;
         final Set<Integer> replicas = new TreeSet<>();
         long end;
         long committed;
 
-        /** How far MirrorMaker has copied this topic to another cluster. */
+        /** The offset up to which MirrorMaker has copied this topic to another cluster. */
         long copied;
 
-        /** Whether a producer other than MirrorMaker has written to it. */
+        /** Whether a producer other than MirrorMaker has written to the topic. */
         boolean hasOwnRecords;
 
         Topic(String name) {
@@ -53,10 +53,10 @@ final class SimulatedKafka implements ClusterContents {
     final Map<String, Topic> topics = new TreeMap<>();
     final Set<Integer> up = new TreeSet<>();
 
-    /** The brokers that are down and have their disks. */
+    /** The brokers that are down but still have their disks. */
     final Set<Integer> down = new TreeSet<>();
 
-    /** The offsets that MirrorMaker has recorded here. */
+    /** The source offsets that MirrorMaker has recorded in this cluster. */
     final Map<PartitionId, Long> mirrorOffsets = new HashMap<>();
 
     boolean hasHidingAcl;
@@ -69,7 +69,7 @@ final class SimulatedKafka implements ClusterContents {
         });
     }
 
-    /** Creates a topic with one replica and one record. */
+    /** Creates a topic with one replica and one record, and returns a description of what happened. */
     String createOnOneBroker(boolean isHidden, Random random) {
         if (up.isEmpty()) {
             return "no broker takes a topic";

@@ -28,8 +28,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A source and a destination. In a drain-out a record must be read before it is deleted; with MirrorMaker it must be in the other
- * cluster. The steps that wait catch up once and then end, so that only the guards stand between a later fault and the deletion.
+ * Simulates a source and a destination cluster. In a drain-out, a record must be consumed before it is deleted; with
+ * MirrorMaker, it must be in the other cluster. The waiting steps catch up once and then end, so that only the guards
+ * can stop a deletion after a later fault.
  */
 final class TwoClusterWorld extends KafkaWorld {
 
@@ -39,7 +40,7 @@ final class TwoClusterWorld extends KafkaWorld {
     private final SimulatedKafka source = new SimulatedKafka();
     private final SimulatedKafka destination = new SimulatedKafka();
 
-    /** For how many polls the order to delete brokers waits for the operator. */
+    /** The number of polls for which the order to delete brokers still waits for the operator. */
     private int pollsUntilStop;
 
     private boolean isOrdered;
@@ -98,7 +99,7 @@ final class TwoClusterWorld extends KafkaWorld {
         return DONE;
     }
 
-    /** All brokers stop in one poll, and lose their disks one at a time. */
+    /** Stops all brokers in one poll, and then deletes one disk per poll. */
     private Outcome retire(String datacenter) {
         SimulatedKafka side = side(datacenter);
         isOrdered = true;
@@ -140,8 +141,8 @@ final class TwoClusterWorld extends KafkaWorld {
         // Clients learn of the destination only after its topics exist.
         String datacenter = !destination.topics.isEmpty() && random.nextBoolean() ? run.destination() : run.source();
         SimulatedKafka side = side(datacenter);
-        // A documented limit: once the deletion is ordered and a broker has stopped, a read that fails no longer holds
-        // it up.
+        // This is a documented limit: once the deletion is ordered and a broker has stopped, a failed read no longer
+        // blocks it.
         if (isOrdered && !side.down.isEmpty()) {
             return "none";
         }
@@ -192,7 +193,7 @@ final class TwoClusterWorld extends KafkaWorld {
         return datacenter.equals(run.source()) ? source : destination;
     }
 
-    /** The inventory's node names end with the broker's id. */
+    /** Returns the state of the ordered node. The inventory's node names end with the broker id. */
     private ProvisionState look(NodeOrder order) {
         SimulatedKafka side = side(order.placement().datacenter());
         int broker = Integer.parseInt(order.node().replaceFirst(".*-", ""));

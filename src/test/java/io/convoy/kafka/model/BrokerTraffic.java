@@ -15,21 +15,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Bytes that brokers of a lab get from each other, by the kernel's counters of their sockets, as {@code ss} tells them. It looks
- * many times a second: what a socket got between the last look and its end is missed.
+ * Measures the bytes that lab brokers exchange, from the kernel's socket counters as {@code ss} prints them. It samples
+ * many times per second; bytes between the last sample and the closing of a socket are missed.
  */
 final class BrokerTraffic implements AutoCloseable {
 
     private static final long LOOK_AGAIN_MILLIS = 50;
 
-    /** A connection that a process has opened to a broker: its own port, the broker's address, the process. */
+    /**
+     * Matches a connection to a broker. The groups are the local port, the broker's address and the id of the
+     * connecting process.
+     */
     private static final Pattern CONNECTION = Pattern.compile(
             "\\S+\\s+\\d+\\s+\\d+\\s+\\S+:(\\d+)\\s+(\\S+):909[23]\\s+users:\\(\\(\"[^\"]*\",pid=(\\d+),.*");
 
     private static final Pattern SENT = Pattern.compile("\\bbytes_acked:(\\d+)");
     private static final Pattern RECEIVED = Pattern.compile("\\bbytes_received:(\\d+)");
 
-    /** Addresses of brokers by their process ids. */
+    /** The address of each broker, keyed by its process id. */
     private final Map<Long, String> brokers;
 
     private final Map<String, Way> connections = new ConcurrentHashMap<>();
@@ -39,10 +42,10 @@ final class BrokerTraffic implements AutoCloseable {
         this.brokers = Map.copyOf(brokers);
     }
 
-    /** One connection: from the broker that has opened it to the other. */
+    /** The byte counters of one connection, seen from the broker that opened it. */
     private record Way(String opener, String other, long sent, long received) {}
 
-    /** Bytes that went from one address to another. */
+    /** A direction of traffic: the sender's and the receiver's address. */
     record Pair(String from, String to) implements Comparable<Pair> {
 
         @Override
@@ -59,7 +62,7 @@ final class BrokerTraffic implements AutoCloseable {
         return traffic;
     }
 
-    /** Since all connections that were seen were opened. */
+    /** Returns the bytes sent in each direction, counted from the opening of every sampled connection. */
     synchronized Map<Pair, Long> bytes() {
         look();
         Map<Pair, Long> bytes = new TreeMap<>();

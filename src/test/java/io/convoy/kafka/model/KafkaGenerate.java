@@ -12,8 +12,8 @@ import java.util.concurrent.Callable;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What {@code kafka-reassign-partitions --generate} proposes, from the function inside it that decides. Only for a JVM that has
- * Kafka's tools on its class path.
+ * Computes what {@code kafka-reassign-partitions --generate} proposes, by calling the tool's internal function. It
+ * works only in a JVM that has Kafka's tools on its class path.
  */
 public final class KafkaGenerate {
 
@@ -28,7 +28,7 @@ public final class KafkaGenerate {
                 .getConstructor(int.class, Optional.class, boolean.class);
     }
 
-    /** A call with everything that it needs; what it brings is for {@link #assignment}. */
+    /** Prepares a call of Kafka's function for the cluster. Pass its result to {@link #toAssignment}. */
     public Callable<Map<?, ?>> call(BenchmarkCluster cluster) throws ReflectiveOperationException {
         Map<TopicPartition, List<Integer>> current = new HashMap<>();
         cluster.partitions().forEach(state -> current.put(partition(state.id()), ids(state.replicas())));

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What Kafka does with moves: replicas are added, caught up, elected, dropped. Shows every state on the way. */
+/**
+ * Models how Kafka executes reassignments: replicas are added, catch up, are elected and are dropped. A listener sees
+ * every intermediate state.
+ */
 public final class KafkaModel {
 
     private final Map<PartitionId, PartitionState> partitions = new TreeMap<>();
@@ -25,7 +28,11 @@ public final class KafkaModel {
     private long bytesAcross;
     private long bytesInside;
 
-    /** @param witness sees every state of every partition */
+    /**
+     * Creates a model.
+     *
+     * @param stateListener receives every new state of every partition
+     */
     public KafkaModel(Collection<PartitionState> before, SourceAndDestination sides, Consumer<PartitionState> witness) {
         before.forEach(state -> partitions.put(state.id(), state));
         sides.sources().forEach(broker -> sources.add(broker.id()));
@@ -56,13 +63,13 @@ public final class KafkaModel {
         moves.forEach(move -> carryOut(move, move.partitions()));
     }
 
-    /** Begins and ends the move for these of its partitions. */
+    /** Begins and completes the operation for the given subset of its partitions. */
     public void carryOut(ReassignmentOperation move, Collection<PartitionId> some) {
         begin(move, some);
         some.forEach(this::end);
     }
 
-    /** Begins the move; a reassignment stays under way. */
+    /** Begins the operation for the given partitions. A reassignment stays in progress until it is completed. */
     public void begin(ReassignmentOperation move, Collection<PartitionId> some) {
         for (PartitionId id : some) {
             move.match(
@@ -102,7 +109,7 @@ public final class KafkaModel {
         return true;
     }
 
-    /** Everything that a reassignment of it copies has been copied. */
+    /** Completes the partition's reassignment, as if all new replicas had caught up. */
     public void end(PartitionId id) {
         Replicas before = partition(id).replicas();
         before.adding().forEach(broker -> copy(partition(id)));

@@ -30,9 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What really crosses the link between two datacenters when partitions move from three real brokers to three others, with and
- * without "crosses the link once", and how long producers wait meanwhile. Asserts no time; see {@code docs/benchmarks.md} for the
- * command.
+ * Measures the traffic between two datacenters, and producer latency, while partitions move from three real brokers to
+ * three others. It runs with and without the mode in which data crosses the link only once. It asserts no timings; see
+ * {@code docs/benchmarks.md} for the command.
  */
 class LinkBenchmark {
 
@@ -43,7 +43,11 @@ class LinkBenchmark {
     private static final int RECORDS_PER_SECOND = 500;
     private static final Duration BEFORE = Duration.ofSeconds(15);
 
-    /** @param backoff {@code replica.fetch.backoff.ms} of the source's brokers, of which Kafka's default is 1000 */
+    /**
+     * Moves all partitions there and back in both modes.
+     *
+     * @param backoff {@code replica.fetch.backoff.ms} of the source brokers; Kafka's default is 1000
+     */
     @ParameterizedTest
     @ValueSource(ints = {1000, 50})
     void whatCrossesTheLink(int backoff) {
@@ -89,10 +93,10 @@ class LinkBenchmark {
         return node.pid().orElseThrow();
     }
 
-    /** All partitions from one side to the other. */
+    /** One measured reassignment of all partitions from one datacenter to the other. */
     private record Passage(KafkaRig rig, KafkaWitness witness, BrokerTraffic traffic, String name) {
 
-        /** Pauses are what the handler asks for. */
+        /** The maximum pause is long enough for the handler's own poll interval to apply. */
         private static final StepDriver.Patience PATIENT =
                 new StepDriver.Patience(Duration.ofMinutes(10), Duration.ofSeconds(10));
 

@@ -24,7 +24,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
 
-/** The cluster of {@code inventory/demo-kafka.yaml}, and what would be seen of it before it moves. */
+/**
+ * Provides the cluster of {@code inventory/demo-kafka.yaml}, and variants of its observed state before the migration.
+ */
 public final class PaymentsView {
 
     private PaymentsView() {}
@@ -48,7 +50,7 @@ public final class PaymentsView {
         }
     }
 
-    /** The cluster whose controllers, old and new, are nodes of their own. */
+    /** Returns a migration in which the old and new controllers run on dedicated nodes. */
     public static SharedClusterMigration withControllersApart() {
         String old = "          - {name: dc-old-3, address: 127.21.1.3, rack: dc_old-r3}\n";
         String fresh = "            - {name: dc-new-3, address: 127.21.2.3, rack: dc_new-r3}\n";
@@ -68,14 +70,14 @@ public final class PaymentsView {
         return with(view(), Optional.of(quorum(new Uuid(1, 1))));
     }
 
-    /** The same, while clients write so much. */
+    /** Returns the healthy migration with the given client traffic. */
     public static SharedClusterMigration writtenTo(Traffic traffic) {
         SharedClusterMigration move = healthy();
         return new SharedClusterMigration(
                 move.nodes(), move.observed(), move.quorum(), move.zookeeper(), move.inherited(), traffic);
     }
 
-    /** The same, with a topic for the canary. */
+    /** Returns the healthy migration with a canary topic. */
     public static SharedClusterMigration withCanary(String topic) {
         SharedClusterMigration move = healthy();
         return new SharedClusterMigration(
@@ -87,7 +89,7 @@ public final class PaymentsView {
                 move.traffic());
     }
 
-    /** The same, whose old brokers' file says this too. */
+    /** Returns the healthy migration with additional settings in the old brokers' configuration file. */
     public static SharedClusterMigration whoseFileSays(Map<String, String> settings) {
         SharedClusterMigration move = healthy();
         Map<String, String> all = new TreeMap<>(move.inherited().settings());
@@ -129,7 +131,7 @@ public final class PaymentsView {
                 2);
     }
 
-    /** The cluster, seen so, with a quorum that can be changed. */
+    /** Returns a migration with the given observed state and a dynamic controller quorum. */
     public static SharedClusterMigration seen(KafkaView view) {
         return with(view, Optional.of(quorum(new Uuid(1, 1))));
     }

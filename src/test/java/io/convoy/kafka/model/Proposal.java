@@ -8,17 +8,20 @@ import java.util.Set;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Collectors;
 
-/** What an assignment means for a cluster, whoever made it. */
+/** Measures the cost and the balance of an assignment for a cluster, whichever planner made it. */
 public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
 
-    /** Bytes of the replicas that are not where the assignment wants them. */
+    /** Returns the bytes of the replicas that the assignment places on a broker that does not yet have them. */
     public long copied() {
         return cluster.partitions().stream()
                 .mapToLong(state -> state.size().bytes() * missing(state))
                 .sum();
     }
 
-    /** Bytes of those that brokers outside the destination would send, if each replica is copied from the leader of now. */
+    /**
+     * Returns the bytes that brokers outside the destination would send if each new replica were copied from the
+     * current leader.
+     */
     public long copiedFromLeadersAcross() {
         Set<BrokerId> destinations = cluster.sides().destinationIds();
         return cluster.partitions().stream()
@@ -28,7 +31,7 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
                 .sum();
     }
 
-    /** What any assignment must copy: each replica that the destination lacks, once. */
+    /** Returns the bytes that any assignment must copy: each replica that the destination lacks, once. */
     public long least() {
         Set<BrokerId> destinations = cluster.sides().destinationIds();
         return cluster.partitions().stream()
@@ -39,7 +42,7 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
                 .sum();
     }
 
-    /** Of all partitions, those whose replicas are each in a rack of its own. */
+    /** Returns the percentage of partitions whose replicas are all in different racks. */
     public double percentInDistinctRacks() {
         Map<BrokerId, Broker> brokers = cluster.sides().all();
         long distinct = cluster.partitions().stream()
@@ -68,7 +71,7 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
         return farthestFromMean((state, place) -> place == 0 ? 1 : 0);
     }
 
-    /** In percent of its size; 0 where sizes are not known. */
+    /** Returns the usage of the fullest disk in percent of its capacity, or 0 if capacities are unknown. */
     public double fullestDisk() {
         Map<BrokerId, Double> loads = loads((state, place) -> state.size().bytes());
         return cluster.sides().destinations().stream()
@@ -91,7 +94,11 @@ public record Proposal(BenchmarkCluster cluster, Assignment assignment) {
         return loads;
     }
 
-    /** In percent of the mean, over the destination's brokers; a replica is weighed by its partition and its place, 0 for the leader. */
+    /**
+     * Returns the largest deviation of a destination broker's load from the mean, in percent of the mean.
+     *
+     * @param weight the load of a replica, given its partition and its position in the replica list (0 for the leader)
+     */
     public double farthestFromMean(ToDoubleBiFunction<PartitionState, Integer> weight) {
         Map<BrokerId, Double> loads = loads(weight);
         double mean =

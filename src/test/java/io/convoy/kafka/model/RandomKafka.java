@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** Makes clusters of all shapes that can be planned, each from its number. */
+/** Generates random Kafka clusters of every shape that the planner accepts. The same seed gives the same cluster. */
 public final class RandomKafka {
 
     private final Random random;
@@ -28,13 +28,13 @@ public final class RandomKafka {
         sides = new SourceAndDestination(brokers(1, 'a'), brokers(101, random.nextBoolean() ? 'a' : 'p'));
     }
 
-    /** All replicas are at the source and in sync. */
+    /** Returns a request in which all replicas are in the source and in sync. */
     public static ReassignmentRequest fresh(long seed) {
         RandomKafka maker = new RandomKafka(seed);
         return maker.request(maker.topics(false));
     }
 
-    /** Some replicas are in the destination already, some lag. */
+    /** Returns a request in which some replicas are already in the destination and some lag. */
     public static ReassignmentRequest messy(long seed) {
         RandomKafka maker = new RandomKafka(seed);
         return maker.request(maker.topics(true));
@@ -84,7 +84,7 @@ public final class RandomKafka {
     }
 
     private PartitionState partition(PartitionId id, int factor, int minInSync, boolean messy) {
-        // A partition in racks of both sides must not be in more than the destination has.
+        // A partition with replicas on both sides must not span more racks than the destination has.
         Set<BrokerId> chosen = new LinkedHashSet<>();
         while (chosen.size() < factor) {
             boolean there = messy && factor <= racks(sides.destinations()) && random.nextInt(6) == 0;

@@ -15,7 +15,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Another operator, who reassigns a partition of the same cluster as {@code kafka-reassign-partitions --throttle} would. */
+/**
+ * Imitates another operator who reassigns a partition of the same cluster, as {@code kafka-reassign-partitions
+ * --throttle} would.
+ */
 public final class SomebodyElse implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -30,7 +33,7 @@ public final class SomebodyElse implements AutoCloseable {
         this.receiver = receiver;
     }
 
-    /** So slowly that it does not end by itself. */
+    /** Starts the reassignment with such a low throttle that it does not finish by itself. */
     public void reassign(List<Integer> brokers) throws ExecutionException, InterruptedException {
         throttle(Optional.of("1"), Optional.of(partition.partition() + ":" + receiver));
         admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(brokers))))
@@ -38,7 +41,7 @@ public final class SomebodyElse implements AutoCloseable {
                 .get();
     }
 
-    /** As with {@code --verify}, in the end. */
+    /** Removes the throttle, as {@code --verify} does, and waits until the reassignment has finished. */
     public void complete() throws ExecutionException, InterruptedException {
         throttle(Optional.empty(), Optional.empty());
         await().atMost(LIMIT)
@@ -46,7 +49,7 @@ public final class SomebodyElse implements AutoCloseable {
                         admin.listPartitionReassignments().reassignments().get().isEmpty());
     }
 
-    /** Of one partition. */
+    /** Creates a topic with one partition on the given brokers. */
     public void makeTopic(String name, List<Integer> brokers) throws ExecutionException, InterruptedException {
         admin.createTopics(List.of(new NewTopic(name, Map.of(0, brokers))))
                 .all()

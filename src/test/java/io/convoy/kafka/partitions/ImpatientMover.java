@@ -4,7 +4,7 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.throttle.Throttling;
 import java.time.Duration;
 
-/** Moves partitions on without a broker that is down, sooner than the product would. */
+/** Creates reassignment handlers that continue without a missing broker after a shorter timeout than in production. */
 public final class ImpatientMover {
 
     private ImpatientMover() {}

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Prints the processor time of the looks at a throttled move of 100 TB. Run by the command in {@code docs/benchmarks.md}. */
+/**
+ * Prints the CPU time per poll of a throttled reassignment of 100 TB. See {@code docs/benchmarks.md} for the command.
+ */
 class LookBenchmark {
 
     @Test
@@ -26,7 +28,7 @@ class LookBenchmark {
         Collections.sort(millis);
         System.out.printf(
                 Locale.ROOT,
-                "BENCH %d looks: p50 %d ms, p99 %d ms; the throttle's record has %.0f KiB on average, %d at most%n",
+                "BENCH %d polls: p50 %d ms, p99 %d ms; the throttle's record has %.0f KiB on average, %d at most%n",
                 millis.size(),
                 millis.get(millis.size() / 2),
                 millis.get(millis.size() * 99 / 100),

@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A throttled move in a simulated cluster, with all that Convoy does at a look in between two looks at everything. */
+/** Simulates a throttled reassignment, with all the work that Convoy does in a poll between two full cluster reads. */
 final class SimulatedLooks {
 
     private static final Duration APART = Duration.ofSeconds(2);
@@ -52,7 +52,7 @@ final class SimulatedLooks {
         move = new WatchedMove(step, request, Planning.plan(request), view, Duration.ofDays(1));
     }
 
-    /** False when everything has arrived. */
+    /** Polls once, and returns false when all partitions have been moved. */
     boolean look() {
         if (!move.isSeenAgain(step, live)) {
             return false;
@@ -80,7 +80,7 @@ final class SimulatedLooks {
         return true;
     }
 
-    /** The brokers work until the next look. */
+    /** Lets the brokers copy data until the next poll is due. */
     void pass() {
         asked.forEach(cluster::begin);
         cluster.copy(APART);

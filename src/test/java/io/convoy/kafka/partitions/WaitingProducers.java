@@ -4,7 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.KafkaView;
 import java.time.Duration;
 
-/** Producers that wait as long as a test says. */
+/** Reports a producer stall of the length that a test specifies. */
 public record WaitingProducers(Duration stall) implements ProducerLatency {
 
     @Override

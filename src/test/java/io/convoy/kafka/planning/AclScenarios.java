@@ -37,7 +37,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Plans and guards a real broker with a login that is no super user, while ACLs give resources to another user. */
+/**
+ * Scenarios that run the planners and guards against a real broker with a login that is not a superuser, while ACLs
+ * reserve resources for another user.
+ */
 final class AclScenarios implements AutoCloseable {
 
     private static final String HIDDEN = "hr.salaries";

@@ -26,8 +26,8 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 
 /**
- * Listeners of one lab's broker that ask who is there, beside the lab's own that asks nobody, and the secrets that open them.
- * Certificates are made by the JDK's keytool.
+ * Configures authenticating listeners on one lab broker, in addition to the lab's open listener, and creates the
+ * secrets for them. The JDK's keytool generates the certificates.
  */
 public final class SecuredListeners {
 
@@ -48,7 +48,7 @@ public final class SecuredListeners {
         this.address = address;
     }
 
-    /** In the keys of {@code server.properties}. */
+    /** Returns the listeners' settings for {@code server.properties}. */
     public Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>();
         settings.put(
@@ -82,7 +82,7 @@ public final class SecuredListeners {
                         key -> key, key -> "${" + reference(key).value() + "}"));
     }
 
-    /** Makes what the settings name; before the broker starts. */
+    /** Creates the files that the settings refer to. Call it before the broker starts. */
     public void makeSecrets() {
         try {
             Files.createDirectories(FOLDER);
@@ -100,7 +100,7 @@ public final class SecuredListeners {
         }
     }
 
-    /** Has the running broker know the user, in whose place SCRAM keeps a hash. */
+    /** Registers the user's SCRAM credentials with the running broker. */
     public static void addUser(Admin admin) throws Exception {
         admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                         USER, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), PASSWORD)))
@@ -160,7 +160,7 @@ public final class SecuredListeners {
         return FOLDER.resolve(file).toString();
     }
 
-    /** A key for this address in one store, and its certificate in another. */
+    /** Creates a key store with a key for this address, and a trust store with its certificate. */
     private void makeKeys(String keys, String certificates) throws Exception {
         Files.deleteIfExists(FOLDER.resolve(keys));
         Process keytool = new ProcessBuilder(

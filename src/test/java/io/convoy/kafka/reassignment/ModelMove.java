@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A plan that is carried out in a model of Kafka, look by look. */
+/** Executes a reassignment plan in a model of Kafka, one poll at a time. */
 public final class ModelMove {
 
     private static final Limits USUAL = new Limits(3, 1);
@@ -25,12 +25,12 @@ public final class ModelMove {
         this.limits = limits;
     }
 
-    /** What the first look at it asks for. */
+    /** Returns the operations that the first poll requests. */
     public static List<ReassignmentOperation> first(ReassignmentPlan plan) {
         return new RollingMoves(plan).next(USUAL);
     }
 
-    /** To its end; returns what was asked for on the way. */
+    /** Executes the plan to its end, and returns all operations that were requested. */
     static List<ReassignmentOperation> carryOut(ReassignmentPlan plan, KafkaModel kafka) {
         return new ModelMove(plan, kafka, USUAL).toTheEnd();
     }
@@ -60,7 +60,10 @@ public final class ModelMove {
         return next;
     }
 
-    /** Some looks, and one of which a part has ended, a part is still under way and a part has not begun. */
+    /**
+     * Runs a random number of polls and interrupts the next one, so that some of its partitions are done, some are in
+     * progress and some have not started.
+     */
     void breakOff(Random random) {
         int looks = random.nextInt(30);
         while (looks-- > 0 && !moves.isComplete()) {

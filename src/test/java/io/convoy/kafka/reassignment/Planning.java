@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Short words for tests of planning. */
+/** Factory methods and shortcuts for tests of reassignment planning. */
 public final class Planning {
 
     private Planning() {}
@@ -50,7 +50,7 @@ public final class Planning {
         return new ReassignmentRequest(request.partitions(), request.sides(), request.settled(), options);
     }
 
-    /** Brokers with these racks, numbered from the first id on. */
+    /** Returns one broker for each given rack, with consecutive ids. */
     public static List<Broker> brokers(int firstId, String... racks) {
         return IntStream.range(0, racks.length)
                 .mapToObj(i -> new Broker(new BrokerId(firstId + i), Optional.of(racks[i]), Optional.empty()))
@@ -67,7 +67,7 @@ public final class Planning {
         return IntStream.of(ids).mapToObj(BrokerId::new).toList();
     }
 
-    /** A partition that is in sync and led by its first replica. */
+    /** Returns a partition that is in sync and led by its first replica. */
     public static PartitionState healthy(String topic, int number, String size, int... replicas) {
         List<BrokerId> ids = ids(replicas);
         return new PartitionState(

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Convoy's reassignment planner side by side with {@code kafka-reassign-partitions --generate}, in a JVM of its own: what Kafka's
- * tools run on stays off our class path. Asserts no time; see {@code docs/benchmarks.md} for the command.
+ * Compares Convoy's reassignment planner with {@code kafka-reassign-partitions --generate}. The comparison runs in its
+ * own JVM, which keeps the dependencies of Kafka's tools off Convoy's class path. It asserts no timings; see {@code
+ * docs/benchmarks.md} for the command.
  */
 class PlanningBenchmark {
 

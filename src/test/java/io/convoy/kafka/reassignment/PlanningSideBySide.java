@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Plans large clusters with Convoy's planner and with Kafka's, and prints what came of both. */
+/** Plans large clusters with Convoy's planner and with Kafka's, and prints the results of both. */
 final class PlanningSideBySide {
 
     private static final int ROUNDS = 3;
@@ -24,7 +24,7 @@ final class PlanningSideBySide {
 
     public static void main(String[] arguments) throws Exception {
         PlanningSideBySide planners = new PlanningSideBySide();
-        // The largest first, so that its first round is that of a Convoy that has just started.
+        // The largest cluster comes first, so that its first round measures a JVM that has just started.
         BenchmarkCluster largest = BenchmarkCluster.replaced(66_667, 300, 300);
         Assignment target = planners.compare(largest);
         planners.compare(largest.halfway(target));
@@ -68,7 +68,10 @@ final class PlanningSideBySide {
         return plan.settled().to();
     }
 
-    /** Processor time says nearly the same on a busy machine and on a quiet one. */
+    /**
+     * Prints the CPU time of the planning and returns its result. CPU time is nearly the same on a busy and on an idle
+     * machine.
+     */
     private static <T> T timed(String who, Callable<T> planning) throws Exception {
         long first = processorMillis(planning);
         long best = first;

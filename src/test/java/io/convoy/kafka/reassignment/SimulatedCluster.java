@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Copies replicas in a time of its own. The copies that a broker sends share what it may send, over the link and inside the
- * destination, and so do those that it receives; leaders are elected at once.
+ * Copies replicas in simulated time. The copies that a broker sends share its rate limit, and so do those that it
+ * receives. The link and the destination's own network have separate rates. Leader elections take no time.
  */
 public final class SimulatedCluster {
 
@@ -51,7 +51,7 @@ public final class SimulatedCluster {
         return copies.keySet().stream().map(kafka::partition).toList();
     }
 
-    /** How long a whole move takes with a look every so often. */
+    /** Executes the whole plan with the given poll interval, and returns how long it takes. */
     Duration move(ReassignmentPlan plan, Limits limits, Duration look) {
         RollingMoves moves = new RollingMoves(plan);
         long looks = 0;
@@ -83,7 +83,7 @@ public final class SimulatedCluster {
                 .toList();
     }
 
-    /** Returns the partitions of which everything has been copied. */
+    /** Copies data for the given time, and returns the partitions whose copies have finished. */
     public List<PartitionId> copy(Duration time) {
         Map<BrokerId, Integer> sending = new HashMap<>();
         Map<BrokerId, Integer> receiving = new HashMap<>();
@@ -93,7 +93,7 @@ public final class SimulatedCluster {
                 .toList();
         running.forEach(copy -> {
             sending.merge(copy.from, 1, Integer::sum);
-            // What comes over the link and what comes from inside does not share a throttle.
+            // Traffic over the link and traffic inside the destination do not share a throttle.
             receiving.merge(place(copy), 1, Integer::sum);
         });
         for (Copy copy : running) {

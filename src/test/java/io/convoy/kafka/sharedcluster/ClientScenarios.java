@@ -38,7 +38,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link SharedClusterMoveIT} shows about clients, on its running brokers. */
+/** The client scenarios of {@link SharedClusterMoveIT}, which run on that test's brokers. */
 final class ClientScenarios implements AutoCloseable {
 
     static final String ACKS_1_TOPIC = "acks-one";
@@ -73,7 +73,11 @@ final class ClientScenarios implements AutoCloseable {
                 .anyMatch(line -> line.matches("consumer group witness, .*consumer-witness-\\d+ at 127.0.0.1"));
     }
 
-    /** @param moveOthers restarts the well-behaved clients with the new bootstrap list */
+    /**
+     * Asserts that the cutover step still lists clients that keep the old bootstrap servers.
+     *
+     * @param moveOtherClients restarts the well-behaved clients with the new bootstrap servers
+     */
     void assertCutoverRemembersClientsWithTheOldList(Runnable moveOthers) {
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("name-clients", NameClients.class));
         LeaveClients step = steps.apply("cutover", LeaveClients.class);
@@ -101,7 +105,10 @@ final class ClientScenarios implements AutoCloseable {
                 .hasValueSatisfying(latency -> assertThat(latency.p99()).isPositive());
     }
 
-    /** One client is counted by its client id, the other by its user, who has a request quota. */
+    /**
+     * Asserts that late clients block the retirement until they are waived. One client is counted by its client id, the
+     * other by its user, which has a request quota.
+     */
     void assertBrokersStopOnlyAfterLateClientsAreWaived(StepHandler<RetireNodes, ?> retirement) throws Exception {
         RetireNodes step = steps.apply("retire-dc_old", RetireNodes.class);
         int index =
@@ -129,7 +136,7 @@ final class ClientScenarios implements AutoCloseable {
 
     void assertQuotaIsRemoved() {
         rig.complete(new NameClientsHandler(rig.links()), steps.apply("forget-clients", NameClients.class));
-        // The broker that is asked may not have heard of the change yet.
+        // The broker that answers may not have received the change yet.
         await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(rig.links().to(rig.cluster()).through(ClientNaming::new))
                         .hasToString("request_percentage=none for convoy"));

@@ -20,7 +20,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The lab's provisioner, beside somebody who creates a topic and writes to it at the worst moments: just before a broker stops, and when it has. */
+/**
+ * Wraps the lab's provisioner, and creates a topic with one record at the worst moments: just before a broker stops,
+ * and just after.
+ */
 final class LateTopics implements Provisioner, AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -36,17 +39,17 @@ final class LateTopics implements Provisioner, AutoCloseable {
         producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    /** The replication factor of each topic that was created. Each has a record. */
+    /** Returns the replication factor of each created topic. Each of them has one record. */
     Map<String, Integer> factors() {
         return factors;
     }
 
-    /** Once only, on brokers that Kafka chooses. */
+    /** Creates the topic on brokers that Kafka chooses. A repeated call does nothing. */
     void create(String name) {
         create(new NewTopic(name, 3, (short) 3), 3);
     }
 
-    /** Once only. */
+    /** Creates the topic on the given brokers. A repeated call does nothing. */
     void create(String name, Integer... brokers) {
         create(new NewTopic(name, Map.of(0, List.of(brokers))), brokers.length);
     }

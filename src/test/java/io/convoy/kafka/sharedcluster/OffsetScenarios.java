@@ -17,7 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 
-/** What {@link SharedClusterMoveIT} shows about the offsets in the evidence, on its running brokers. */
+/** The scenarios of {@link SharedClusterMoveIT} for the offsets in the evidence, which run on that test's brokers. */
 record OffsetScenarios(KafkaRig rig, LabSteps steps) {
 
     void measureBefore() {

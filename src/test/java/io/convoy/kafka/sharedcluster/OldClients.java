@@ -15,7 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Clients whose owner has forgotten to change their bootstrap servers. */
+/** Kafka clients whose owner has forgotten to change their bootstrap servers. */
 public final class OldClients implements AutoCloseable {
 
     private final String bootstrapServers;
@@ -29,7 +29,7 @@ public final class OldClients implements AutoCloseable {
         this.reader = new Thread(() -> read(topic), "forgotten");
     }
 
-    /** One of group {@code reports}, which is at work when this returns. */
+    /** Starts a consumer in the group {@code reports}, and returns once it has been assigned a partition. */
     static OldClients reading(String bootstrapServers, String topic) {
         OldClients clients = new OldClients(bootstrapServers, topic);
         clients.reader.start();
@@ -80,7 +80,7 @@ public final class OldClients implements AutoCloseable {
         }
     }
 
-    /** A producer that starts, writes one record and ends. */
+    /** Starts a producer, writes one record and closes the producer. */
     public static void write(String bootstrapServers, String topic) {
         write(topic, Map.of("bootstrap.servers", bootstrapServers, "client.id", "unconfigured"));
     }

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Outlives handlers, as the database does; {@link ThrottlesTest} holds both to the same. */
+/**
+ * Stores throttles in memory. Like the database, it outlives the handlers; {@link ThrottlesTest} checks that both
+ * behave the same.
+ */
 public final class RememberedThrottles implements Throttles {
 
     private final Map<ClusterName, ThrottleRow> kept = new ConcurrentHashMap<>();
@@ -49,7 +52,7 @@ public final class RememberedThrottles implements Throttles {
         }
     }
 
-    /** How long all records are. */
+    /** Returns the total length of the stored throttle records, in characters. */
     public int letters() {
         return kept.values().stream().mapToInt(row -> row.laid.length()).sum();
     }

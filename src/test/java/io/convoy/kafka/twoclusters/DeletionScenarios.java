@@ -44,7 +44,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Late writes, new topics and groups that never return, against the guards and steps of two real clusters. */
+/**
+ * Scenarios that test the guards and steps on two real clusters against late writes, new topics and consumer groups
+ * that never return.
+ */
 record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
 
     private static final String RETIRE = "retire-dc_from";
@@ -55,12 +58,15 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
         return probe(new DrainedClusterGuard(rig.links(), LAB));
     }
 
-    /** Returns the losses that a rollback of a MirrorMaker move would have to name now. */
+    /** Returns the losses that an operator would have to accept now to roll back a MirrorMaker migration. */
     List<String> listLossesOfMirrorRollback() {
         return probe(new MirrorRollbackGuard(rig.links(), LAB)).listObjections("provision-dc_to", Direction.BACK);
     }
 
-    /** The group "slow" has read the topic "paid" to its end, which is offset 6. */
+    /**
+     * Checks that late writes block the deletion of a drained source. The group "slow" must have read the topic "paid"
+     * to its end, which is offset 6.
+     */
     void retireDrainedSourceAfterLateWrites() throws Exception {
         GuardProbe guard = drainGuard();
         guard.awaitConsent(RETIRE, Direction.FORWARD);
@@ -103,7 +109,10 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
         assertWaivable(new ReadThereHandler(rig.links()), step, "console-consumer-1");
     }
 
-    /** A prefix under which nothing is copied stands in for offsets that MirrorMaker never translates. */
+    /**
+     * Checks that a group without translated offsets can be waived. A prefix under which nothing is copied stands in
+     * for offsets that MirrorMaker never translates.
+     */
     void waiveGroupWithoutTranslation(MirrorKeeper keeper) {
         TranslateGroups step = new TranslateGroups("dc_from", "dc_to", "never-copied.", Duration.ZERO);
         TranslateGroupsHandler handler = new TranslateGroupsHandler(rig.links(), keeper);
@@ -156,7 +165,7 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
         }
     }
 
-    /** Reads at least so many committed records of the topic's first partition. */
+    /** Returns the timestamps of at least {@code minRecords} committed records from the topic's first partition. */
     static List<Long> readTimestamps(KafkaLayout cluster, String topic, int records) {
         List<Long> timestamps = new ArrayList<>();
         Map<String, Object> settings = Map.of(

@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The steps of a plan by their words, and the lab as the one who provides the nodes that they name. */
+/** Finds a plan's steps by name (the id without its number), and creates or deletes their nodes in the lab. */
 public record LabSteps(ChangePlan plan, Cluster cluster) {
 
     public <S extends Step> S apply(String word, Class<S> type) {
@@ -36,7 +36,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
                 .orElseThrow();
     }
 
-    /** Carries out a step of kind {@link ProvisionNodes}: all of its nodes start at once. */
+    /** Executes a {@link ProvisionNodes} step. All its nodes start at once. */
     public void provide(String word) {
         ProvisionNodes step = apply(word, ProvisionNodes.class);
         LabProvisioner provisioner = TestLab.provisioner();
@@ -48,7 +48,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
                 .until(() -> provisioner.provide(order), ProvisionState.Present.class::isInstance));
     }
 
-    /** Has one node of a step provided, with further settings, until it is in the wanted state. */
+    /** Provisions one node of a step with extra settings, and waits until the node is in the expected state. */
     public ProvisionState until(
             Class<? extends ProvisionState> wanted,
             ProvisionNodes step,
@@ -76,7 +76,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
                 .until(() -> provisioner.retire(order), ProvisionState.Absent.class::isInstance);
     }
 
-    /** Carries out a step of kind {@link RetireNodes}. */
+    /** Executes a {@link RetireNodes} step. */
     public void retire(String word) {
         RetireNodes step = apply(word, RetireNodes.class);
         step.nodes().forEach(node -> discard(NodeOrder.of(cluster, step, node)));

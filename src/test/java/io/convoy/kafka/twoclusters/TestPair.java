@@ -11,10 +11,13 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** A small source, and the datacenter where a plan founds a second cluster beside it. */
+/**
+ * Provides a small Kafka source cluster in the lab, and the layout of the datacenter in which a plan creates a second
+ * cluster.
+ */
 public final class TestPair {
 
-    /** Has a cluster heed its ACLs; whoever comes without a name may do everything. */
+    /** The settings that make a cluster enforce its ACLs. Anonymous clients are superusers. */
     public static final Map<String, String> AUTHORIZER = Map.of(
             "authorizer.class.name",
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -25,11 +28,14 @@ public final class TestPair {
 
     public static final SecuredListeners LISTENERS = new SecuredListeners("127.22.1.1");
 
-    /** One broker, which has listeners for everybody and others that ask who is there. */
+    /** The source has one broker, with both open and authenticating listeners. */
     public static final KafkaLayout SOURCE =
             KafkaLayout.first("ledger", "dc_from", "127.22.1", 1).withSettings(settings());
 
-    /** Two brokers, of which the inventory knows names and addresses; how they are founded is the plan's to say. */
+    /**
+     * The destination has two brokers. The inventory gives their names and addresses, and the plan decides their
+     * configuration.
+     */
     public static final KafkaLayout DESTINATION = KafkaLayout.first("ledger", "dc_to", "127.22.2", 2);
 
     private TestPair() {}
@@ -44,7 +50,7 @@ public final class TestPair {
         return settings;
     }
 
-    /** Returns the {@code target.settings} for what Kafka hides of the source. */
+    /** Returns the {@code target.settings} that supply the source's secret settings, which Kafka does not reveal. */
     public static Map<String, String> targetSettings(Map<String, String> further) {
         Map<String, String> settings = new TreeMap<>(LISTENERS.secretReferences());
         settings.putAll(further);
@@ -55,7 +61,7 @@ public final class TestPair {
         startSource(Map.of());
     }
 
-    /** The same with further settings. */
+    /** Starts a new source cluster with extra broker settings. */
     public static void startSource(Map<String, String> further) throws Exception {
         TestLab.rest();
         discard();

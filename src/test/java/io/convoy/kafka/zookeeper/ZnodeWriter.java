@@ -12,7 +12,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Writes numbered znodes all the time, in one session, and knows which were acknowledged. */
+/** Continuously creates numbered znodes in one session, and records which were acknowledged. */
 final class ZnodeWriter implements AutoCloseable {
 
     private static final int SESSION_MILLIS = 18_000;
@@ -26,7 +26,11 @@ final class ZnodeWriter implements AutoCloseable {
     private final AtomicInteger retries = new AtomicInteger();
     private volatile boolean hasExpired;
 
-    /** @param parent a path that is there */
+    /**
+     * Starts writing.
+     *
+     * @param parent the path of an existing znode
+     */
     ZnodeWriter(List<Endpoint> servers, String parent) throws Exception {
         this.folder = parent + "/written";
         this.client = new ZooKeeper(
@@ -44,7 +48,7 @@ final class ZnodeWriter implements AutoCloseable {
                 client.create(folder + "/" + name, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 acknowledge(name);
             } catch (KeeperException.NodeExistsException e) {
-                // It was made by a request whose answer was lost.
+                // An earlier request created the znode, but its response was lost.
                 acknowledge(name);
             } catch (KeeperException.ConnectionLossException e) {
                 retries.incrementAndGet();
@@ -68,7 +72,7 @@ final class ZnodeWriter implements AutoCloseable {
         return acknowledged.size();
     }
 
-    /** What was acknowledged and is not there; ends the writing. */
+    /** Stops writing, and returns the acknowledged znodes that do not exist. */
     Set<String> lost() throws Exception {
         isEnding = true;
         thread.join();
