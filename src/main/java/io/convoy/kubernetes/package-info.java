@@ -1,4 +1,7 @@
-/** Moves clusters that an operator runs from one Kubernetes cluster to another. Cassandra's own steps are in {@code cassandra}. */
+/**
+ * Migrates clusters that a Kubernetes operator runs from one Kubernetes cluster to another. The Cassandra-specific
+ * steps are in the package {@code cassandra}.
+ */
 @NullMarked
 package io.convoy.kubernetes;
 

@@ -12,7 +12,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 
-/** Waits until k8ssandra-operator says that its Reapers run, which it does once they know the cluster. */
+/**
+ * Waits until k8ssandra-operator reports that its Reapers are running, which it does once they have registered the
+ * cluster.
+ */
 @Singleton
 final class AwaitReaperHandler implements StatelessHandler<AwaitReaper> {
 

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates a MedusaBackupJob and follows it. A job gets its finish time also when it has failed; the MedusaBackup of the same name is made
- * from what Medusa lists in its storage.
+ * Creates a MedusaBackupJob and waits for its backup. A job also gets a finish time when it fails, so success is read
+ * from the MedusaBackup of the same name, which reflects what Medusa lists in its storage.
  */
 @Singleton
 final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, BackUpDatacenterHandler.Failures> {
@@ -52,7 +52,7 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
             Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
             K8ssandraDatacenter datacenter = side.datacenter(step.datacenter());
             int failures = memory.known().map(Failures::count).orElse(0);
-            // Medusa takes each name once, for all datacenters of a storage.
+            // A backup name must be unique among all datacenters that share a storage bucket.
             String name = "convoy-"
                     + Digest.of(context.run() + " " + step.datacenter()).brief() + "-" + failures;
             Outcome outcome = follow(side.api(), datacenter, name);
@@ -100,6 +100,6 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
                 "spec", Map.of("cassandraDatacenter", datacenter.resourceName())));
     }
 
-    /** How many backups of this step have failed. */
+    /** The number of failed backups of this step. It gives each retry a new backup name. */
     record Failures(int count) {}
 }

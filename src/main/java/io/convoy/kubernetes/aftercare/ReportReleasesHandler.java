@@ -16,11 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Helm keeps its releases in secrets. Where Convoy may not list these, as with the roles of {@code k8s/rbac}, Deployments tell. */
+/**
+ * Reports which Helm releases remain in the old Kubernetes cluster. Helm stores its releases in secrets; if Convoy may
+ * not list those, as with the roles in {@code k8s/rbac}, it checks Deployments instead.
+ */
 @Singleton
 final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
 
-    /** All that {@code helm uninstall --keep-history} leaves; a release that has failed or is pending still has its resources. */
+    /**
+     * The revision statuses that {@code helm uninstall --keep-history} leaves. A failed or pending release still has
+     * its resources.
+     */
     private static final Set<String> HISTORY = Set.of("superseded", "uninstalled");
 
     private final KubernetesClusters clusters;

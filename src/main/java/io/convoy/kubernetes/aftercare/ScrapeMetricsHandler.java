@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Asks one pod at each look. A silent one does not hold the run up: a NetworkPolicy may let Prometheus in, and not Convoy. */
+/**
+ * Scrapes the metrics of one new pod per poll. A pod that does not respond is reported but does not stop the run,
+ * because a NetworkPolicy may admit Prometheus and not Convoy.
+ */
 @Singleton
 final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMetricsHandler.Scraped> {
 
@@ -78,6 +81,10 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
         }
     }
 
-    /** @param byPod a line of evidence for each that was asked */
+    /**
+     * The step memory.
+     *
+     * @param byPod a line of evidence for each pod that has been scraped
+     */
     record Scraped(Map<String, String> byPod) {}
 }

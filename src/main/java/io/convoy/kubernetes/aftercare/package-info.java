@@ -1,4 +1,6 @@
-/** Steps that show that backups, repairs and metrics work in the new place, and what is left in the old one. */
+/**
+ * Steps that verify backups, repairs and metrics in the new Kubernetes cluster, and report what remains in the old one.
+ */
 @NullMarked
 package io.convoy.kubernetes.aftercare;
 

@@ -15,8 +15,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
- * One end of a connection inside this process, whose other end is forwarded to a pod. No port stays open for it: what listens on a pod's
- * loopback asks for no password, and others on Convoy's machine must not reach it.
+ * One end of a loopback connection within this process, whose other end is forwarded to a pod. No listening port stays
+ * open, because a service on a pod's loopback interface needs no password and other processes on Convoy's machine must
+ * not reach it.
  */
 final class ForwardedSocket extends Socket {
 
@@ -24,7 +25,11 @@ final class ForwardedSocket extends Socket {
 
     private ForwardedSocket() {}
 
-    /** @param forwarding reads and writes the other end until it is closed */
+    /**
+     * Opens a forwarded socket.
+     *
+     * @param forwarder starts relaying the other end, and returns the handle that stops it
+     */
     static Socket open(Function<SocketChannel, Closeable> forwarding) {
         ForwardedSocket socket = new ForwardedSocket();
         try {

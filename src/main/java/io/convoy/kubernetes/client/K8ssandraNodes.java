@@ -19,7 +19,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Reads the nodes of K8ssandra clusters from what cass-operator says of them, on both sides, and their superuser's secret. */
+/**
+ * Looks up the nodes of a K8ssandra cluster in cass-operator's status, and its superuser secret, in both the old and
+ * the new Kubernetes cluster.
+ */
 @Singleton
 final class K8ssandraNodes implements NodeDirectory {
 
@@ -80,7 +83,7 @@ final class K8ssandraNodes implements NodeDirectory {
                 .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
-    /** Of the old side first: there is the cluster's truth until it has moved. */
+    /** Runs the query on the old side first, because that side is authoritative until the migration is complete. */
     private <T> Stream<T> ask(Cluster cluster, Function<Sides.Side, Stream<T>> question) {
         Stream<Access> ways =
                 Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream());

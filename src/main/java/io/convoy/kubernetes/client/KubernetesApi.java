@@ -7,39 +7,51 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What Convoy asks of one Kubernetes cluster, and does to it. Everything throws {@link KubernetesTrouble} where nobody answers or allows it. */
+/**
+ * The operations that Convoy uses on one Kubernetes cluster. Every method throws {@link KubernetesException} if the API
+ * server does not respond or rejects the request.
+ */
 public interface KubernetesApi {
 
-    /** All namespaces, where a namespace is asked for. */
+    /** The namespace argument that selects all namespaces. */
     String EVERYWHERE = "";
 
-    /** Of the API server, as in {@code v1.31.2}. */
+    /** Returns the version of the API server, for example {@code v1.31.2}. */
     String version();
 
-    /** Whether it has such resources, in this version; they are there when an operator is installed. */
+    /**
+     * Returns whether the cluster serves this kind in this API version. A custom kind exists once its operator is
+     * installed.
+     */
     boolean knows(ResourceKind kind);
 
     Optional<Resource> find(ResourceKind kind, String namespace, String name);
 
-    /** Those that have all of these labels, in the order of their names. */
+    /** Lists the resources that have all of these labels, ordered by namespace and name. */
     List<Resource> list(ResourceKind kind, String namespace, Map<String, String> labels);
 
     default List<Resource> list(ResourceKind kind, String namespace) {
         return list(kind, namespace, Map.of());
     }
 
-    /** Brings a resource about as the manifest has it, on the server's side; fields that the manifest lacks stay as they are. */
+    /** Creates or updates a resource by server-side apply. Fields that the manifest omits stay unchanged. */
     void apply(ResourceKind kind, Resource manifest);
 
-    /** Changes what the patch names; null removes a key. */
+    /** Applies a JSON merge patch, in which a null value removes a key. */
     void patch(ResourceKind kind, String namespace, String name, Map<String, ?> patch);
 
-    /** Asks for a deletion, which ends when the resource's finalizers are gone; nothing where there is no such resource. */
+    /**
+     * Requests the deletion of a resource, which completes when its finalizers are gone. Does nothing if the resource
+     * does not exist.
+     */
     void delete(ResourceKind kind, String namespace, String name);
 
-    /** Whether Convoy's user may do that. */
+    /** Returns whether Convoy's Kubernetes user has this permission. */
     boolean may(Permission permission);
 
-    /** A connection to a port on a pod's loopback, as {@code kubectl port-forward} makes one. It ends at once where nothing listens there. */
+    /**
+     * Opens a connection to a port on a pod's loopback interface, like {@code kubectl port-forward}. It closes at once
+     * if nothing listens on that port.
+     */
     Socket forward(String namespace, String pod, int port);
 }

@@ -2,9 +2,13 @@ package io.convoy.kubernetes.client;
 
 import io.convoy.inventory.model.KubernetesAccess;
 
-/** The Kubernetes clusters that inventories name. */
+/** Provides API clients for the Kubernetes clusters that the inventory names. */
 public interface KubernetesClusters {
 
-    /** Throws {@link KubernetesTrouble} where the kubeconfig cannot be used. */
+    /**
+     * Returns the client for these access settings.
+     *
+     * @throws KubernetesException if the kubeconfig cannot be used
+     */
     KubernetesApi to(KubernetesAccess access);
 }

@@ -1,17 +1,24 @@
 package io.convoy.kubernetes.client;
 
-/** A Kubernetes cluster did not answer, did not let Convoy in, or refused something. The message tells which and why. */
+/**
+ * Thrown when a Kubernetes cluster does not respond, does not accept Convoy's login, or rejects a request. The message
+ * names the cluster and the cause.
+ */
 public final class KubernetesTrouble extends RuntimeException {
 
     private final boolean refused;
 
-    /** @param refused whether the API server has answered, and said no */
+    /**
+     * Creates the exception.
+     *
+     * @param permanent whether the request was rejected, so that a retry will not help
+     */
     public KubernetesTrouble(String message, boolean refused) {
         super(message);
         this.refused = refused;
     }
 
-    /** Whether asking again leads to the same answer. */
+    /** Returns whether a retry would fail in the same way. */
     public boolean isRefusal() {
         return refused;
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Keeps one client for each context of each kubeconfig, and opens another when the file has changed. */
+/** Caches one client for each kubeconfig and context, and replaces it when the file has changed. */
 @Singleton
 final class LiveClusters implements KubernetesClusters {
 
@@ -27,7 +27,11 @@ final class LiveClusters implements KubernetesClusters {
 
     private record Door(Optional<SecretReference> kubeconfig, Optional<String> context) {}
 
-    /** @param changed when its kubeconfig was written; a new token, for example, needs a new client */
+    /**
+     * A cached client.
+     *
+     * @param lastModified the modification time of its kubeconfig; a change, such as a new token, requires a new client
+     */
     private record Open(long changed, LiveKubernetes client) {}
 
     @Override
@@ -56,7 +60,8 @@ final class LiveClusters implements KubernetesClusters {
                     .withConnectionTimeout(PATIENCE_MILLIS)
                     .withRequestTimeout(PATIENCE_MILLIS)
                     .withRequestRetryBackoffLimit(RETRIES)
-                    // By HTTP/2 an API server hangs up on a login that it refuses, before it has said so.
+                    // Over HTTP/2, an API server that rejects a login closes the connection before it has sent the
+                    // reason.
                     .withHttp2Disable(true)
                     .build();
             return new LiveKubernetes(

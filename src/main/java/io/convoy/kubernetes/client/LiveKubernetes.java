@@ -24,13 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A running Kubernetes cluster, by fabric8's client. */
+/** Implements {@link KubernetesApi} with the fabric8 client. */
 final class LiveKubernetes implements KubernetesApi, AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
 
-    /** By which the API server remembers which fields are Convoy's. */
+    /** The name under which the API server tracks the fields that Convoy owns. */
     private static final String FIELD_MANAGER = "convoy";
 
     private static final int NOT_FOUND = 404;
@@ -38,7 +38,11 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
     private final String called;
     private final KubernetesClient client;
 
-    /** @param called how people call it */
+    /**
+     * Wraps a client.
+     *
+     * @param displayName the cluster's name in error messages
+     */
     LiveKubernetes(String called, KubernetesClient client) {
         this.called = called;
         this.client = client;
@@ -106,7 +110,7 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
 
     @Override
     public Socket forward(String namespace, String pod, int port) {
-        // The connection itself would only end, without a word.
+        // Check the permission first, because a forbidden port forward just closes without an error.
         Permission needed = new Permission("get", ResourceKind.PORT_FORWARD, namespace);
         if (!may(needed)) {
             throw new KubernetesTrouble(
@@ -197,7 +201,10 @@ final class LiveKubernetes implements KubernetesApi, AutoCloseable {
         };
     }
 
-    /** What contradicts its definition is answered with a 500 when it is applied; 429 asks to come back later. */
+    /**
+     * Returns whether a retry would fail again. Applying a manifest that violates its schema returns a 500 that is
+     * permanent, and 429 asks for a retry.
+     */
     private static boolean isFinal(int code, String said) {
         return (code < 500 && code != 429) || said.startsWith("failed to create typed patch object");
     }

@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** What it means for a step that a Kubernetes cluster does not answer, or refuses. */
+/** Converts Kubernetes API errors into step outcomes. */
 public final class PatientLook {
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
@@ -12,7 +12,10 @@ public final class PatientLook {
 
     private PatientLook() {}
 
-    /** An API server may be away for minutes, which harms no node: the step waits for it, and for a person where it is refused something. */
+    /**
+     * Runs one poll of a step. If the API server is unavailable the step waits, because an outage of several minutes
+     * harms no node. If it rejects a request, the step is blocked until an operator fixes the cause.
+     */
     public static Outcome patiently(Supplier<Outcome> look) {
         try {
             return look.get();

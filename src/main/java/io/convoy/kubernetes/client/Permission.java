@@ -3,10 +3,10 @@ package io.convoy.kubernetes.client;
 import io.convoy.kubernetes.model.ResourceKind;
 
 /**
- * Something that a role of Kubernetes allows.
+ * One action that a Kubernetes role can allow.
  *
- * @param verb as a role names it, for example {@code patch}
- * @param namespace {@link KubernetesApi#EVERYWHERE} for all
+ * @param verb the RBAC verb, for example {@code patch}
+ * @param namespace the namespace, or {@link KubernetesApi#ALL_NAMESPACES}
  */
 public record Permission(String verb, ResourceKind kind, String namespace) {
 

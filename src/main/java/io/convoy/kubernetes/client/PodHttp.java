@@ -22,7 +22,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Speaks HTTP with pods, by their addresses. What does not answer is a {@link KubernetesTrouble} that is worth another try. */
+/**
+ * Sends HTTP requests to pods by their addresses. A pod that does not respond causes a retriable {@link
+ * KubernetesException}.
+ */
 public final class PodHttp {
 
     public static final PodHttp PLAIN = new PodHttp(Optional.empty());
@@ -32,18 +35,25 @@ public final class PodHttp {
 
     private final Optional<SSLSocketFactory> tls;
 
-    /** What a pod said: its first 64 KiB, and no text where the status is an error. */
+    /**
+     * A pod's response.
+     *
+     * @param text the first 64 KiB of the body; an empty string unless the status is 2xx
+     */
     public record Answer(int status, String text) {}
 
     private PodHttp(Optional<SSLSocketFactory> tls) {
         this.tls = tls;
     }
 
-    /** Shows {@code tls.crt} and {@code tls.key} of a secret, and believes its {@code ca.crt} alone. */
+    /**
+     * Creates a client that presents the secret's {@code tls.crt} and {@code tls.key}, and trusts only its {@code
+     * ca.crt}.
+     */
     public static PodHttp mutualTls(Resource secret) {
         try {
-            // Vert.x reads keys of all three forms that cert-manager writes; an
-            // instance of it is needed only for files.
+            // Vert.x reads all three key formats that cert-manager writes. It needs a Vertx instance only to read
+            // files.
             KeyManagerFactory keys = new PemKeyCertOptions()
                     .setCertValue(entry(secret, "tls.crt"))
                     .setKeyValue(entry(secret, "tls.key"))
@@ -53,7 +63,7 @@ public final class PodHttp {
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
             return new PodHttp(Optional.of(context.getSocketFactory()));
         } catch (Exception e) {
-            // The library declares nothing narrower, and its message may quote the key.
+            // The library declares only Exception. Its message is dropped, because it may quote the key.
             throw new KubernetesTrouble(
                     "The secret " + secret.name() + " needs ca.crt, tls.crt and tls.key in PEM", true);
         }
@@ -75,7 +85,7 @@ public final class PodHttp {
         return Buffer.buffer(Base64.getDecoder().decode(secret.text("data", key).orElse("")));
     }
 
-    /** Sends a request without a body to a path with its query. */
+    /** Sends a request without a body. The path may include a query string. */
     public Answer send(String method, Endpoint pod, String path) {
         try {
             HttpURLConnection call = open(URI.create((tls.isPresent() ? "https://" : "http://") + pod + path));
@@ -98,7 +108,8 @@ public final class PodHttp {
         call.setInstanceFollowRedirects(false);
         if (call instanceof HttpsURLConnection encrypted) {
             encrypted.setSSLSocketFactory(tls.orElseThrow());
-            // All pods share one certificate and change their addresses: cass-operator, too, checks who has signed it.
+            // All pods share one certificate and their addresses change, so only the issuer is checked, as
+            // cass-operator does.
             encrypted.setHostnameVerifier((host, session) -> true);
         }
         return call;

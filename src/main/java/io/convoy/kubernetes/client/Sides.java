@@ -14,17 +14,17 @@ import io.convoy.kubernetes.model.ResourceKind;
 import java.util.List;
 import java.util.Optional;
 
-/** The two ends of a move between Kubernetes clusters. */
+/** The old and the new Kubernetes cluster of a K8ssandra migration. */
 public record Sides(Side old, Side fresh) {
 
     /**
-     * One end.
+     * One of the two Kubernetes clusters.
      *
-     * @param at where the K8ssandraCluster is, or shall be
+     * @param location the context, namespace and name under which the K8ssandraCluster exists or will be created
      */
     public record Side(KubernetesAccess at, KubernetesApi api) {
 
-        /** A resource in the namespace of the K8ssandraCluster. */
+        /** Finds a resource in the namespace of the K8ssandraCluster. */
         public Optional<Resource> find(ResourceKind kind, String name) {
             return api.find(kind, at.namespace(), name);
         }
@@ -33,12 +33,20 @@ public record Sides(Side old, Side fresh) {
             return find(ResourceKind.K8SSANDRA_CLUSTER, at.cluster()).map(K8ssandraCluster::new);
         }
 
-        /** Its K8ssandraCluster, where a step relies on there being one. */
+        /**
+         * Returns this side's K8ssandraCluster.
+         *
+         * @throws KubernetesException if it does not exist
+         */
         public K8ssandraCluster existing() {
             return cluster().orElseThrow(() -> new KubernetesTrouble("There is no K8ssandraCluster " + at, true));
         }
 
-        /** One of its K8ssandraCluster, by Cassandra's name for it. */
+        /**
+         * Returns the K8ssandraCluster's datacenter that has this name in Cassandra.
+         *
+         * @throws KubernetesException if it does not exist
+         */
         public K8ssandraDatacenter datacenter(String name) {
             return existing()
                     .datacenter(name)
@@ -46,7 +54,7 @@ public record Sides(Side old, Side fresh) {
                             new KubernetesTrouble("The K8ssandraCluster " + at + " has no datacenter " + name, true));
         }
 
-        /** Those that have an address now. */
+        /** Lists the datacenter's pods that currently have an address. */
         public List<PodNode> pods(K8ssandraDatacenter datacenter) {
             return api.find(ResourceKind.CASSANDRA_DATACENTER, datacenter.namespace(), datacenter.resourceName())
                     .map(found -> new CassandraDatacenter(found).nodes())
@@ -58,7 +66,7 @@ public record Sides(Side old, Side fresh) {
         }
     }
 
-    /** Reads from the inventory where they are; refuses a cluster of which it does not say that. */
+    /** Opens both sides from the inventory. Rejects a cluster that lacks Kubernetes access settings for either side. */
     public static Sides of(Cluster cluster, KubernetesClusters clusters) {
         KubernetesAccess old = required(cluster, cluster.access(), "/access/kubernetes");
         KubernetesAccess fresh =
@@ -66,7 +74,7 @@ public record Sides(Side old, Side fresh) {
         return new Sides(new Side(old, clusters.to(old)), new Side(fresh, clusters.to(fresh)));
     }
 
-    /** Refuses a cluster of which the inventory does not say where it is on Kubernetes, and where it shall go. */
+    /** Rejects a cluster whose inventory entry lacks Kubernetes access settings for the source or the target. */
     public static void require(Cluster cluster) {
         required(cluster, cluster.access(), "/access/kubernetes");
         required(cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");

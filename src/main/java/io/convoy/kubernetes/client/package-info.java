@@ -1,4 +1,4 @@
-/** Reaches Kubernetes clusters. Its doors are {@link KubernetesClusters} and {@link KubernetesApi}. */
+/** Clients for Kubernetes clusters. The entry points are {@link KubernetesClients} and {@link KubernetesApi}. */
 @NullMarked
 package io.convoy.kubernetes.client;
 

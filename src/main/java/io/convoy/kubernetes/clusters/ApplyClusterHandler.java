@@ -24,8 +24,8 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
- * Applies the new K8ssandraCluster and waits until its operators say that every node is ready. What they have to say meanwhile is
- * passed on.
+ * Applies the new K8ssandraCluster and waits until its operators report every node as ready. Their status messages are
+ * shown in the step's progress.
  */
 @Singleton
 final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyClusterHandler.Applied> {
@@ -34,7 +34,7 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
 
     private final KubernetesClusters clusters;
 
-    /** When the manifest was applied. */
+    /** The step memory, which records when the manifest was applied. */
     record Applied(Instant at) {}
 
     ApplyClusterHandler(KubernetesClusters clusters) {
@@ -98,7 +98,7 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                 .map(said -> "; k8ssandra-operator says: " + said)
                 .orElse("");
         if (!missing.isEmpty()) {
-            // A datacenter is ready a while after its last node has started.
+            // The progress stops at 90 %, because a datacenter becomes ready some time after its last node has started.
             double fraction = 0.9 * started / Math.max(1, all);
             return new Outcome.Waiting(Progress.of(String.join("; ", missing) + error, fraction, parts), LOOK_AGAIN);
         }

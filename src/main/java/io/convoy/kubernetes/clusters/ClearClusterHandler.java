@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Waits until the old side's operators have cleared the K8ssandraCluster away, and deletes the volumes that it was made to keep. */
+/**
+ * Waits until the old side's operators have removed the K8ssandraCluster, and then deletes the volumes that an earlier
+ * step had protected.
+ */
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
 

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Copies secrets from the old namespace to the new one; nothing of them is kept or told on the way. */
+/** Copies secrets from the old namespace to the new one. Their contents are never stored or logged. */
 @Singleton
 final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
 
-    /** On secrets that Convoy has made, so that it deletes no others. */
+    /** The label on the secrets that Convoy has created, so that it never deletes any other. */
     static final String COPIED = "convoy.io/copied-for";
 
     private static final Duration LOOK_LATER = Duration.ofSeconds(15);

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Deletes the new K8ssandraCluster and waits until its operators have cleared it away. */
+/** Deletes the new K8ssandraCluster and waits until its operators have removed it and its datacenters. */
 @Singleton
 final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
 

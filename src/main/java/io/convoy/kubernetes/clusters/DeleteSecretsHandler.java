@@ -11,7 +11,7 @@ import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Deletes the copies that Convoy has made of secrets. */
+/** Deletes the secrets that Convoy copied to the new namespace. */
 @Singleton
 final class DeleteSecretsHandler implements StatelessHandler<DeleteSecrets> {
 

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes the old datacenters and their seeds out of the new K8ssandraCluster, and waits until its operator has seen it. */
+/**
+ * Removes the old datacenters and their seeds from the new K8ssandraCluster, and waits until its operator has observed
+ * the change.
+ */
 @Singleton
 final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
 

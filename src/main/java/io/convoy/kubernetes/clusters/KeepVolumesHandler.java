@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Annotates CassandraDatacenters of the old side, so that a deletion by mistake loses no data. */
+/**
+ * Annotates the old side's CassandraDatacenters so that their volumes survive an accidental deletion, or removes that
+ * annotation again.
+ */
 @Singleton
 final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
 

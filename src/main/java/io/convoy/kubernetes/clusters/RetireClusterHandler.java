@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Marks the old K8ssandraCluster for deletion while its operators are paused: when they run again, that is the first thing that they
- * see, and they put nothing back. Before, each node must have left the ring.
+ * Marks the old K8ssandraCluster for deletion, provided that all its nodes have left the ring. Its operators are still
+ * paused, so they see the deletion first when they resume and do not recreate anything.
  */
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {

@@ -1,4 +1,4 @@
-/** Steps that bring K8ssandraClusters about, change them and delete them. */
+/** Step handlers that create, change and delete K8ssandraClusters. */
 @NullMarked
 package io.convoy.kubernetes.clusters;
 

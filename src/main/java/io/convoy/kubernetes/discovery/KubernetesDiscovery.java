@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Finds the clusters that K8ssandra and Strimzi run in one Kubernetes cluster, and says in each K8ssandraCluster where it was found. */
+/**
+ * Discovers the clusters that K8ssandra and Strimzi run in one Kubernetes cluster. Each K8ssandra cluster gets the
+ * access settings under which it was found.
+ */
 @Singleton
 final class KubernetesDiscovery implements PlatformDiscovery {
 
@@ -59,7 +62,7 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         String namespace = way.getOrDefault("namespace", KubernetesApi.EVERYWHERE);
         KubernetesApi api = clusters.to(place(way, "default", "any"));
         List<Cluster> found = new ArrayList<>(new StrimziClusters(api, namespace).all());
-        // Where only Strimzi is installed, nobody has to hear that K8ssandra is not.
+        // If Strimzi clusters were found, a missing K8ssandra installation is not an error.
         if (found.isEmpty() || api.knows(ResourceKind.K8SSANDRA_CLUSTER)) {
             api.list(ResourceKind.K8SSANDRA_CLUSTER, namespace).stream()
                     .flatMap(resource -> ResourceFile.read(resource.tree(), ImportFormat.K8SSANDRA)

@@ -10,7 +10,7 @@ import io.convoy.inventory.model.Fleet;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Resources as the importer of resource files reads them. */
+/** Converts Kubernetes resources into inventory clusters, using the importer for resource files. */
 final class ResourceFile {
 
     private static final JsonMapper JSON = new JsonMapper();

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the Kafka clusters that Strimzi runs in one Kubernetes cluster. Where Convoy may not list them, there are none. */
+/** Reads the Kafka clusters that Strimzi runs in one Kubernetes cluster. It finds none if Convoy may not list them. */
 final class StrimziClusters {
 
-    /** In one version of Strimzi's API; the older one had no node pools at first. */
+    /** The resource kinds of one version of Strimzi's API. Early releases of the older version had no node pools. */
     private record Kinds(ResourceKind cluster, ResourceKind pool) {}
 
     private static final List<Kinds> NEWEST_FIRST = List.of(

@@ -4,13 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A CassandraDatacenter: what cass-operator makes of one datacenter, and what it says of the nodes. */
+/**
+ * A typed view of a CassandraDatacenter resource, in which cass-operator describes one datacenter and the status of its
+ * nodes.
+ */
 public record CassandraDatacenter(Resource resource) {
 
-    /** Whether deleting the resource deletes the volumes; they go unless it says {@code false}. */
+    /**
+     * The annotation that controls whether the volumes are deleted with the resource. They are, unless it is {@code
+     * false}.
+     */
     public static final String DELETE_VOLUMES = "cassandra.datastax.com/delete-pvc";
 
-    /** On what cass-operator makes for a datacenter. */
+    /** The label on the resources that cass-operator creates for a datacenter. */
     public static final String DATACENTER_LABEL = "cassandra.datastax.com/datacenter";
 
     /** A pod with a Cassandra node that has an address. */
@@ -20,7 +26,7 @@ public record CassandraDatacenter(Resource resource) {
         return resource.name();
     }
 
-    /** As Cassandra itself calls it. */
+    /** Returns the datacenter's name in Cassandra, which may differ from the resource's name. */
     public String cassandraName() {
         return resource.text("spec", "datacenterName").orElse(name());
     }
@@ -33,7 +39,7 @@ public record CassandraDatacenter(Resource resource) {
         return resource.annotation(DELETE_VOLUMES).equals(Optional.of("false"));
     }
 
-    /** The nodes that have an address, by the names of their pods. */
+    /** Returns the nodes that have an address, ordered by pod name. */
     public List<PodNode> nodes() {
         List<PodNode> nodes = new ArrayList<>();
         resource.entries("status", "nodeStatuses").forEach((pod, status) -> status.text("ip")
@@ -43,7 +49,10 @@ public record CassandraDatacenter(Resource resource) {
         return nodes;
     }
 
-    /** What is missing until all of its nodes are at work as the resource has them now; empty when nothing is. */
+    /**
+     * Returns the reason why not all nodes run according to the current specification; empty if the datacenter is
+     * ready.
+     */
     public Optional<String> missing() {
         int seen = resource.number("status", "observedGeneration").orElse(0);
         int wanted = resource.number("metadata", "generation").orElse(0);

@@ -4,16 +4,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A tool that keeps a resource as a repository has it, and undoes what others change: Argo CD or Flux.
+ * The GitOps tool, Argo CD or Flux, that keeps a resource in sync with a repository and reverts other changes.
  *
- * @param application in which that tool has the resource
+ * @param application the application or release to which the resource belongs in that tool
  */
 public record GitOps(String tool, String application) {
 
     private static final String ARGO = "Argo CD";
     private static final String FLUX = "Flux";
 
-    /** By the marks that each of them leaves on what it keeps; empty where there are none. */
+    /** Detects the tool from the labels and annotations that it puts on its resources; empty if there are none. */
     public static Optional<GitOps> of(Resource resource) {
         return Stream.of(
                         resource.annotation("argocd.argoproj.io/tracking-id")

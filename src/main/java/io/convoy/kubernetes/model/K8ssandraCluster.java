@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** A K8ssandraCluster as its operator reads it. */
+/** A typed view of a K8ssandraCluster resource, with the defaults that its operator applies. */
 public record K8ssandraCluster(Resource resource) {
 
-    /** On what k8ssandra-operator makes for a cluster: the cluster's name. */
+    /** The label with the cluster's name on the resources that k8ssandra-operator creates. */
     public static final String CLUSTER_LABEL = "k8ssandra.io/cluster-name";
 
-    /** The datacenter that the operator is filling at the moment. */
+    /** The annotation that names the datacenter that the operator is currently rebuilding. */
     public static final String FILLED = "k8ssandra.io/rebuild-dc";
 
     /** Keys that name a secret directly, in {@code managementApiAuth}. */
@@ -22,7 +22,7 @@ public record K8ssandraCluster(Resource resource) {
         return resource.name();
     }
 
-    /** As Cassandra itself calls the cluster. */
+    /** Returns the cluster's name in Cassandra, which may differ from the resource's name. */
     public String cassandraName() {
         return resource.text("spec", "cassandra", "clusterName").orElse(name());
     }
@@ -40,13 +40,15 @@ public record K8ssandraCluster(Resource resource) {
                 .findFirst();
     }
 
-    /** Where the operator keeps the superuser's login: as somebody has named it, or after the cluster. */
+    /**
+     * Returns the name of the superuser's secret: the configured name, or the default derived from the cluster's name.
+     */
     public String superuserSecret() {
         return resource.text("spec", "cassandra", "superuserSecretRef", "name")
                 .orElseGet(() -> cleaned(cassandraName()) + "-superuser");
     }
 
-    /** All secrets that the resource names, but for the superuser's. */
+    /** Returns the names of all secrets that the resource refers to, except the superuser's. */
     public List<String> otherSecrets() {
         TreeSet<String> names = new TreeSet<>();
         collect(resource.at("spec"), names);
@@ -58,7 +60,7 @@ public record K8ssandraCluster(Resource resource) {
         return resource.has("spec", "medusa");
     }
 
-    /** Not where it refers to one that several clusters share. */
+    /** Returns whether the cluster has its own Reaper, as opposed to none or a reference to a shared one. */
     public boolean hasOwnReaper() {
         return resource.has("spec", "reaper")
                 && resource.text("spec", "reaper", "reaperRef", "name").isEmpty();
@@ -68,12 +70,15 @@ public record K8ssandraCluster(Resource resource) {
         return !resource.text("spec", "auth").equals(Optional.of("false"));
     }
 
-    /** The last error of its operator, in its own words; empty while all is well. */
+    /** Returns the operator's last error message; empty if there is no error. */
     public Optional<String> error() {
         return resource.text("status", "error").filter(text -> !text.equals("None"));
     }
 
-    /** The datacenter that its operator is filling in its own way: any but the first. */
+    /**
+     * Returns the datacenter that the operator is rebuilding by itself, as it does for every datacenter except the
+     * first.
+     */
     public Optional<String> filled() {
         return resource.annotation(FILLED);
     }
@@ -92,7 +97,10 @@ public record K8ssandraCluster(Resource resource) {
         });
     }
 
-    /** Names of Cassandra clusters may have capitals, blanks and underscores, those of resources may not. */
+    /**
+     * Converts a Cassandra cluster name into a valid resource name, which cannot contain capitals, spaces or
+     * underscores.
+     */
     public static String cleaned(String name) {
         List<String> words = new ArrayList<>(List.of(
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "").split("-+")));

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A datacenter of a K8ssandraCluster. What it does not say itself, it has from the cluster.
+ * One datacenter of a K8ssandraCluster. It inherits the options that it does not set from the cluster.
  *
- * @param own what stands at the datacenter
- * @param common what stands at the cluster
- * @param clusterNamespace where its resource is, unless it says otherwise
+ * @param datacenterSpec the datacenter's entry in {@code spec.cassandra.datacenters}
+ * @param clusterSpec the cluster's {@code spec.cassandra}
+ * @param clusterNamespace the namespace that applies unless the datacenter sets its own
  */
 public record K8ssandraDatacenter(Resource own, Resource common, String clusterNamespace) {
 
-    /** That of its CassandraDatacenter. */
+    /** Returns the name of its CassandraDatacenter resource. */
     public String resourceName() {
         return own.name();
     }
@@ -22,12 +22,15 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
         return own.text("metadata", "namespace").orElse(clusterNamespace);
     }
 
-    /** As Cassandra itself calls it. */
+    /** Returns the datacenter's name in Cassandra, which may differ from the resource's name. */
     public String cassandraName() {
         return own.text("datacenterName").orElse(resourceName());
     }
 
-    /** The other Kubernetes cluster that it stands in, where it does, as its operator calls it. */
+    /**
+     * Returns the operator's context name for the Kubernetes cluster that hosts the datacenter, if that is a remote
+     * one.
+     */
     public Optional<String> context() {
         return own.text("k8sContext");
     }
@@ -40,7 +43,7 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
         return own.is("stopped");
     }
 
-    /** Its own option, or the cluster's. */
+    /** Returns the datacenter's value for an option, or else the cluster's. */
     public Optional<Object> option(String name) {
         return own.value(name).or(() -> common.value(name));
     }
@@ -49,7 +52,7 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
         return option("serverVersion").map(String::valueOf);
     }
 
-    /** The operator calls the one rack so that nobody has named. */
+    /** Returns the rack names. Without configured racks, the operator creates one rack named {@code default}. */
     public List<String> racks() {
         List<Resource> racks = own.has("racks") ? own.list("racks") : common.list("racks");
         return racks.isEmpty()
@@ -59,7 +62,10 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
                         .toList();
     }
 
-    /** Where its pods show metrics to Prometheus: by the Management API, or by the older collector; empty where they show none. */
+    /**
+     * Returns the port on which the pods expose Prometheus metrics, through the Management API or the older MCAC
+     * collector; empty if metrics are disabled.
+     */
     public Optional<String> metricsPort() {
         boolean collector =
                 text("telemetry", "mcac", "enabled").map(Boolean::valueOf).orElse(false);
@@ -70,12 +76,14 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
                         : text("telemetry", "cassandra", "endpoint", "port").orElse("9000"));
     }
 
-    /** The storage class of its data volumes. */
+    /** Returns the storage class of its data volumes. */
     public Optional<String> storageClass() {
         return text("storageConfig", "cassandraDataVolumeClaimSpec", "storageClassName");
     }
 
-    /** The size of all its data volumes together; empty where it is not written as in {@code 500Gi} or {@code 2T}. */
+    /**
+     * Returns the total size of its data volumes; empty unless the size is written like {@code 500Gi} or {@code 2T}.
+     */
     public Optional<ByteSize> storage() {
         return text("storageConfig", "cassandraDataVolumeClaimSpec", "resources", "requests", "storage")
                 .filter(quantity -> quantity.matches("\\d{1,6}(\\.\\d+)?[MGT]i?"))
@@ -88,7 +96,7 @@ public record K8ssandraDatacenter(Resource own, Resource common, String clusterN
                 * Math.pow(unit.endsWith("i") ? 1024 : 1000, "KMGT".indexOf(unit.charAt(0)) + 1);
     }
 
-    /** What it says there itself, or the cluster does. */
+    /** Returns the datacenter's text at this path, or else the cluster's. */
     public Optional<String> text(String... path) {
         return own.text(path).or(() -> common.text(path));
     }

@@ -3,7 +3,7 @@ package io.convoy.kubernetes.model;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Lays one tree over another as RFC 7386 does: mappings are merged, everything else is replaced, and null removes. */
+/** Applies a JSON merge patch (RFC 7386): maps are merged, other values are replaced, and null removes a key. */
 final class MergePatch {
 
     private MergePatch() {}

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The K8ssandraCluster for the new side. Pure.
+ * Builds the K8ssandraCluster manifest for the new Kubernetes cluster.
  *
  * <ol>
- *   <li>Everything that the old one says, so that nodes of both sides are alike: version, configuration, storage, encryption, Medusa,
- *       Reaper.
- *   <li>Its datacenters are the inventory's new ones ({@link NewDatacenter}).
- *   <li>It knows the old datacenters by name and some of their nodes by address, so that its nodes join their ring.
- *   <li>What the customer's template says comes last, and wins.
+ * <li>It copies the old specification, so that the nodes of both sides match in version, configuration, storage,
+ * encryption, Medusa and Reaper.
+ * <li>It replaces the datacenters with the inventory's new ones ({@link DatacenterSpecBuilder}).
+ * <li>It names the old datacenters and some of their nodes as seeds, so that the new nodes join the existing ring.
+ * <li>It applies the user's template last, which overrides everything else.
  * </ol>
  *
- * @param old the cluster as it is
- * @param place where the new resource shall stand
+ * @param sourceCluster the existing K8ssandraCluster
+ * @param location the namespace and name of the new resource
  */
 public record NewCluster(K8ssandraCluster old, List<NewDatacenter> datacenters, KubernetesAccess place) {
 
@@ -29,11 +29,11 @@ public record NewCluster(K8ssandraCluster old, List<NewDatacenter> datacenters, 
     }
 
     /**
-     * The whole resource.
+     * Builds the complete manifest.
      *
-     * @param outside the datacenters that are there already, as Cassandra calls them
-     * @param seeds addresses of some of their nodes
-     * @param template a part of such a resource
+     * @param externalDatacenters the Cassandra names of the existing datacenters
+     * @param seeds the addresses of some of their nodes
+     * @param template a partial K8ssandraCluster that is merged into the result
      */
     public Resource manifest(List<String> outside, List<String> seeds, Resource template) {
         Map<String, Object> cassandra =
@@ -55,7 +55,10 @@ public record NewCluster(K8ssandraCluster old, List<NewDatacenter> datacenters, 
         return place.standardRebuild() ? resumable(new Resource(whole)) : new Resource(whole);
     }
 
-    /** Without this option Cassandra 5.0 aborts every rebuild of a node that has copied anything before, and no retry could succeed. */
+    /**
+     * Adds {@code reset_bootstrap_progress=false} to every datacenter that does not set it. Without it, Cassandra 5.0
+     * aborts the rebuild of a node that has streamed anything before, so no retry could succeed.
+     */
     private static Resource resumable(Resource manifest) {
         List<Map<String, Object>> all = new K8ssandraCluster(manifest)
                 .datacenters().stream().map(NewCluster::resumable).toList();
@@ -74,7 +77,7 @@ public record NewCluster(K8ssandraCluster old, List<NewDatacenter> datacenters, 
                 datacenter.own().tree(), Map.of("config", Map.of("jvmOptions", Map.of("additionalOptions", options))));
     }
 
-    /** With its nulls: they remove what the old cluster has. */
+    /** Returns the template's {@code spec} including its null values, which remove settings of the old cluster. */
     private static Map<String, Object> specOf(Resource template) {
         Object spec = template.tree().get("spec");
         return spec == null ? Map.of() : Map.of("spec", spec);

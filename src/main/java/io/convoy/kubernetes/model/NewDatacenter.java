@@ -8,26 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A datacenter of the K8ssandraCluster for the new side: with the options of the old one that it replaces, in racks of its own. Pure.
+ * Builds one datacenter of the new K8ssandraCluster, with the options of the datacenter that it replaces and with its
+ * own racks.
  *
- * @param replaced the old datacenter in whose place it comes
- * @param planned as the inventory has it
+ * @param replaced the old datacenter
+ * @param planned the new datacenter as the inventory describes it
  */
 public record NewDatacenter(K8ssandraDatacenter replaced, Datacenter planned) {
 
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String SKIP_USERS = "cassandra.datastax.com/skip-user-creation";
 
-    /** Of the old datacenter alone: where it stands, what state it is in, and who its single nodes are. */
+    /** The keys that describe only the old datacenter: its location, its state and its individual nodes. */
     private static final List<String> OF_THE_OLD =
             List.of("metadata", "k8sContext", "datacenterName", "size", "stopped", "racks", "perNodeConfigMapRef");
 
-    /** As it stands among the cluster's datacenters. */
+    /** Builds the entry for {@code spec.cassandra.datacenters}. */
     Map<String, Object> tree() {
         Map<String, Object> datacenter = new LinkedHashMap<>(replaced.own().tree());
         OF_THE_OLD.forEach(datacenter::remove);
         String name = resourceName(planned.name());
-        // Both sides share one table of roles: the operator need not make any.
+        // Both sides share one table of roles, so the metadata makes the operator skip the creation of users.
         datacenter.put("metadata", metadata(name));
         if (!name.equals(planned.name())) {
             datacenter.put("datacenterName", planned.name());
@@ -49,7 +50,10 @@ public record NewDatacenter(K8ssandraDatacenter replaced, Datacenter planned) {
         return metadata;
     }
 
-    /** Racks of the same name as before keep their rules; others get the zone that they are called after, if the old ones were. */
+    /**
+     * Builds the racks. A rack with the name of an old rack keeps that rack's settings. Another rack is pinned to the
+     * zone of its own name, if all old racks were named after their zones.
+     */
     private List<Map<String, Object>> racks() {
         Map<String, Resource> before = new LinkedHashMap<>();
         Resource source = replaced.own().has("racks") ? replaced.own() : replaced.common();
@@ -72,7 +76,9 @@ public record NewDatacenter(K8ssandraDatacenter replaced, Datacenter planned) {
         return racks;
     }
 
-    /** Cassandra's names may have capitals and underscores, those of resources may not. */
+    /**
+     * Converts a Cassandra datacenter name into a valid resource name, which cannot contain capitals or underscores.
+     */
     public static String resourceName(String datacenter) {
         String cleaned = K8ssandraCluster.cleaned(datacenter.replace('_', '-').replace('.', '-'));
         return cleaned.matches("[a-z].*") ? cleaned : "dc-" + cleaned;

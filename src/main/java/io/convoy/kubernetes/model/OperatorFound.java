@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An operator of K8ssandra that was found on a Kubernetes cluster, whatever Helm or kustomize have called it.
+ * A K8ssandra operator that is installed in a Kubernetes cluster, whatever name Helm or kustomize gave its Deployment.
  *
  * @param software {@code k8ssandra-operator} or {@code cass-operator}
- * @param version from its image; empty where that has no tag
- * @param keeper who scales it up again when Convoy has paused it
+ * @param version the tag of its image; an empty string if there is none
+ * @param gitOpsOwner the GitOps tool that would scale it up again after Convoy has paused it
  */
 public record OperatorFound(
         Operator operator,
@@ -29,7 +29,7 @@ public record OperatorFound(
     private static final Pattern IMAGE =
             Pattern.compile("(?:.*/)?(" + K8SSANDRA + "|" + CASSANDRA + ")(?::v?([^@]+))?(?:@.*)?");
 
-    /** Empty for any other Deployment. */
+    /** Recognises an operator by its Deployment's image or labels; empty for any other Deployment. */
     public static Optional<OperatorFound> of(Resource deployment) {
         List<String> images = deployment.at("spec", "template", "spec").list("containers").stream()
                 .flatMap(container -> container.text("image").stream())
@@ -45,7 +45,7 @@ public record OperatorFound(
                 .or(() -> byLabel(deployment));
     }
 
-    /** Images may come from a registry that names them otherwise. */
+    /** Recognises an operator by its label, because a private registry may name the image differently. */
     private static Optional<OperatorFound> byLabel(Resource deployment) {
         return deployment
                 .label("app.kubernetes.io/name")

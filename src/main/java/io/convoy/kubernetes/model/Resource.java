@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A resource of Kubernetes or a part of one, as keys and values. What is asked for and not there is empty, never an error: resources of
- * older operators lack keys of newer ones.
+ * A Kubernetes resource, or a part of one, as a tree of keys and values. A missing key yields an empty result and never
+ * an error, because the resources of older operators lack the keys of newer ones.
  */
 public record Resource(Map<String, Object> tree) {
 
@@ -21,7 +21,7 @@ public record Resource(Map<String, Object> tree) {
         tree = Collections.unmodifiableMap(new LinkedHashMap<>(tree));
     }
 
-    /** The part that stands below these keys. */
+    /** Returns the subtree at this path; an empty resource if there is none. */
     public Resource at(String... path) {
         return value(path).map(Resource::part).orElse(EMPTY);
     }
@@ -40,7 +40,7 @@ public record Resource(Map<String, Object> tree) {
                 .orElse(OptionalInt.empty());
     }
 
-    /** Whether the value there is true. */
+    /** Returns whether the value at this path is {@code true}. */
     public boolean is(String... path) {
         return text(path).equals(Optional.of("true"));
     }
@@ -49,7 +49,7 @@ public record Resource(Map<String, Object> tree) {
         return value(path).isPresent();
     }
 
-    /** The mappings of a list. */
+    /** Returns the items of the list at this path as resources. */
     public List<Resource> list(String... path) {
         List<Resource> parts = new ArrayList<>();
         if (value(path).orElse(List.of()) instanceof List<?> items) {
@@ -58,14 +58,14 @@ public record Resource(Map<String, Object> tree) {
         return parts;
     }
 
-    /** The plain values of a list. */
+    /** Returns the items of the list at this path as strings. */
     public List<String> texts(String... path) {
         return value(path).orElse(List.of()) instanceof List<?> items
                 ? items.stream().map(String::valueOf).toList()
                 : List.of();
     }
 
-    /** The mappings of a mapping, in the order in which they stand there. */
+    /** Returns the entries of the map at this path as resources, in their original order. */
     public Map<String, Resource> entries(String... path) {
         Map<String, Resource> entries = new LinkedHashMap<>();
         at(path).tree().forEach((key, value) -> entries.put(key, part(value)));
@@ -100,26 +100,26 @@ public record Resource(Map<String, Object> tree) {
         return text("metadata", "annotations", key);
     }
 
-    /** That of Helm which has installed it. */
+    /** Returns the Helm release that installed this resource, if any. */
     public Optional<Release> release() {
         return annotation("meta.helm.sh/release-name")
                 .map(name ->
                         new Release(annotation("meta.helm.sh/release-namespace").orElse(namespace()), name));
     }
 
-    /** Whether somebody has asked for its deletion; it stays until its finalizers are gone. */
+    /** Returns whether the resource's deletion has been requested. It exists until its finalizers are gone. */
     public boolean isBeingDeleted() {
         return has("metadata", "deletionTimestamp");
     }
 
-    /** A condition of its status; empty where it has none of this type. */
+    /** Returns the status condition of this type, if there is one. */
     public Optional<Resource> condition(String type) {
         return list("status", "conditions").stream()
                 .filter(condition -> condition.text("type").equals(Optional.of(type)))
                 .findFirst();
     }
 
-    /** Whether its status has this condition, and it is true. */
+    /** Returns whether the status has a condition of this type that is {@code True}. */
     public boolean isTrue(String type) {
         return condition(type).flatMap(condition -> condition.text("status")).equals(Optional.of("True"));
     }

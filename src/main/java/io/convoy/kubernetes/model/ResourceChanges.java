@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** How one resource differs from another, for reviewers. */
+/** Describes the differences between two Kubernetes resources for a plan's reviewers. */
 public final class ResourceChanges {
 
     private static final int LONGEST = 120;
 
     private ResourceChanges() {}
 
-    /** One line for each key that has another value, in the order of the keys. */
+    /** Returns one line for each key whose value differs, ordered by key. */
     public static List<String> between(Resource before, Resource after) {
         List<String> changes = new ArrayList<>();
         compare("", before.tree(), after.tree(), changes);

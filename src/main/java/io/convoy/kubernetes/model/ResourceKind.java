@@ -7,10 +7,10 @@ public enum ResourceKind {
     CASSANDRA_TASK("control.k8ssandra.io", "v1alpha1", "CassandraTask", "cassandratasks"),
     MEDUSA_BACKUP_JOB("medusa.k8ssandra.io", "v1alpha1", "MedusaBackupJob", "medusabackupjobs"),
     MEDUSA_BACKUP("medusa.k8ssandra.io", "v1alpha1", "MedusaBackup", "medusabackups"),
-    /** Of Strimzi since 0.49. */
+    /** Strimzi's Kafka resource in API version v1, since Strimzi 0.49. */
     KAFKA("kafka.strimzi.io", "v1", "Kafka", "kafkas"),
     KAFKA_NODE_POOL("kafka.strimzi.io", "v1", "KafkaNodePool", "kafkanodepools"),
-    /** The same until 0.51. */
+    /** Strimzi's Kafka resource in API version v1beta2, until Strimzi 0.51. */
     OLD_KAFKA("kafka.strimzi.io", "v1beta2", "Kafka", "kafkas"),
     OLD_KAFKA_NODE_POOL("kafka.strimzi.io", "v1beta2", "KafkaNodePool", "kafkanodepools"),
     DEPLOYMENT("apps", "v1", "Deployment", "deployments"),
@@ -40,17 +40,17 @@ public enum ResourceKind {
         return version;
     }
 
-    /** As a resource's {@code kind} has it. */
+    /** Returns the value of a resource's {@code kind} field. */
     public String word() {
         return word;
     }
 
-    /** As {@code kubectl} and roles name it. */
+    /** Returns the plural name that {@code kubectl} and RBAC roles use. */
     public String plural() {
         return plural;
     }
 
-    /** As a resource's {@code apiVersion} has it. */
+    /** Returns the value of a resource's {@code apiVersion} field. */
     public String apiVersion() {
         return group.isEmpty() ? version : group + "/" + version;
     }

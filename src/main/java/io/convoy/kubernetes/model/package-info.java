@@ -1,6 +1,6 @@
 /**
- * Resources of Kubernetes as values, and what the operators of K8ssandra read in them. Its doors are {@link Resource} and
- * {@link K8ssandraCluster}.
+ * Value types for Kubernetes resources, and typed views of the K8ssandra resources. The central types are {@link
+ * Resource} and {@link K8ssandraCluster}.
  */
 @NullMarked
 package io.convoy.kubernetes.model;

@@ -5,10 +5,10 @@ import io.convoy.base.RunId;
 import io.convoy.plan.model.KubernetesStep.Operator;
 
 /**
- * An operator that a run needs paused.
+ * Records that a run needs a Kubernetes operator to be paused.
  *
- * @param deployment the uid of its Deployment
- * @param cluster that the run moves
- * @param replicas how many it had before the first run paused it
+ * @param deploymentUid the uid of the operator's Deployment
+ * @param cluster the cluster that the run migrates
+ * @param originalReplicas the Deployment's replica count before the first run paused it
  */
 public record OperatorPause(RunId run, String deployment, ClusterName cluster, Operator operator, int replicas) {}

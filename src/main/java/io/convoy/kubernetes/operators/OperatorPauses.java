@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Scales operators to zero for as long as any run needs that, and gives them back the replicas that they had before the first of
- * these runs.
+ * Scales Kubernetes operators to zero while any run needs them paused, and restores the replica count that they had
+ * before the first of these runs.
  *
- * <p>Every call looks first and may be repeated, also after a crash in the middle of it, by any Convoy instance.
+ * <p>Every call reads the current state first. Any Convoy instance may repeat it, even after a crash in the middle of
+ * it.
  */
 @Singleton
 public class OperatorPauses {
@@ -29,14 +30,14 @@ public class OperatorPauses {
     }
 
     /**
-     * What was found after a call.
+     * The state of an operator after a call.
      *
-     * @param reached whether the operator is as it was asked to be
-     * @param words for people
+     * @param isComplete whether the operator has reached the requested state
+     * @param description the text for the step's progress or evidence
      */
     public record Standing(boolean reached, String words) {}
 
-    /** Brings the operator nearer to having no replica. */
+    /** Records the pause and scales the operator to zero. The caller repeats the call until the status is complete. */
     public Standing pause(KubernetesApi api, Operator operator, RunId run, ClusterName cluster) {
         Optional<Resource> deployment = find(api, operator);
         if (deployment.isEmpty()) {
@@ -61,7 +62,10 @@ public class OperatorPauses {
                 : new Standing(false, operator + " is scaling down from " + Math.max(running, wanted(deployment)));
     }
 
-    /** Scales it down once more where somebody has scaled it up while a run needs it paused; says so where that happened. */
+    /**
+     * Scales the operator down again if it was scaled up while a run needs it paused. Returns a description if that
+     * happened.
+     */
     public Optional<String> hold(KubernetesApi api, OperatorPause pause) {
         return ledger.alone(pause.deployment(), () -> holdAlone(api, pause)).flatMap(words -> words);
     }
@@ -70,7 +74,7 @@ public class OperatorPauses {
         Optional<Resource> running = find(api, pause.operator())
                 .filter(deployment -> uid(deployment).equals(pause.deployment()))
                 .filter(deployment -> wanted(deployment) != 0);
-        // Its run may have ended the pause since it was listed.
+        // The run may have ended the pause since it was listed.
         if (running.isEmpty() || !ledger.of(pause.deployment()).contains(pause)) {
             return Optional.empty();
         }
@@ -78,7 +82,7 @@ public class OperatorPauses {
         return Optional.of(pause.operator() + " had been scaled to " + Counted.of(wanted(running.get()), "replica"));
     }
 
-    /** Ends what this run needs of the operator; the last run that does so scales it up. */
+    /** Ends this run's pause of the operator. The last run to do so scales the operator up. */
     public Standing resume(KubernetesApi api, Operator operator, RunId run) {
         Optional<Resource> deployment = find(api, operator);
         if (deployment.isEmpty()) {
@@ -113,7 +117,7 @@ public class OperatorPauses {
         return new Standing(true, operator + " has " + before + " replicas again");
     }
 
-    /** The clusters for whose sake operators are paused. */
+    /** Lists the clusters for whose migrations operators are paused. */
     public List<String> clustersWithPauses() {
         return ledger.all().stream()
                 .map(pause -> pause.cluster().value())
@@ -133,7 +137,7 @@ public class OperatorPauses {
                 Map.of("spec", Map.of("replicas", replicas)));
     }
 
-    /** A Deployment that does not say how many has one. */
+    /** Returns the Deployment's {@code spec.replicas}, which defaults to one. */
     static int wanted(Resource deployment) {
         return deployment.number("spec", "replicas").orElse(1);
     }

@@ -16,7 +16,10 @@ import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Tells of operators that somebody has scaled up while a run needs them paused: they undo what the run does to their clusters. */
+/**
+ * Reports drift if a Kubernetes operator was scaled up while a run needs it paused, because it would revert the run's
+ * changes to its cluster.
+ */
 @Singleton
 final class OperatorProbe implements ChangeProbe {
 

@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Which runs need which operators paused; on record before an operator is scaled down, until it is seen to be up again. */
+/**
+ * Records which runs need which Kubernetes operators paused. A pause is recorded before the operator is scaled down,
+ * and stays recorded until it has been scaled up again.
+ */
 public interface PauseLedger {
 
-    /** Of one Deployment, by its uid. */
+    /** Returns the pauses of one Deployment. */
     List<OperatorPause> of(String deployment);
 
     List<OperatorPause> all();
@@ -17,6 +20,9 @@ public interface PauseLedger {
 
     void forget(RunId run, String deployment);
 
-    /** Does the work while nobody else, in whichever Convoy, scales this Deployment; empty at once where somebody does. */
+    /**
+     * Runs the task while holding the Deployment's lock, which all instances share. Returns empty immediately if the
+     * lock is already held.
+     */
     <T> Optional<T> alone(String deployment, Callable<T> work);
 }

@@ -10,7 +10,7 @@ import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Scales the old side's operators to zero. */
+/** Scales the operators in the old Kubernetes cluster to zero. */
 @Singleton
 final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
 

@@ -12,13 +12,13 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A row of {@code operator_pause}. */
+/** A row of {@code operator_pause}: one run's pause of one operator Deployment. */
 @Entity
 @Table(name = "operator_pause")
 @IdClass(PauseRow.Key.class)
 class PauseRow {
 
-    /** Which run needs which Deployment paused. */
+    /** The primary key: the run and the Deployment that it needs paused. */
     record Key(UUID run, String deploymentUid) implements Serializable {}
 
     @Id

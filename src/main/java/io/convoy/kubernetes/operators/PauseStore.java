@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Keeps pauses in PostgreSQL; each call is a transaction of its own, so that an intent is safe before its effect. */
+/**
+ * Stores operator pauses in PostgreSQL. Each call commits its own transaction, so that a pause is recorded before the
+ * operator is scaled down.
+ */
 @ApplicationScoped
 class PauseStore implements PanacheRepositoryBase<PauseRow, PauseRow.Key>, PauseLedger {
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Gives the old side's operators their replicas back. */
+/** Restores the original replica counts of the operators in the old Kubernetes cluster. */
 @Singleton
 final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> {
 

@@ -1,5 +1,6 @@
 /**
- * Operators that Convoy scales to zero while it moves what they look after, and scales up again. Its door is {@link OperatorPauses}.
+ * Scales Kubernetes operators to zero while Convoy migrates their clusters, and scales them up again afterwards. The
+ * entry point is {@link OperatorPauseManager}.
  */
 @NullMarked
 package io.convoy.kubernetes.operators;

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Shows that what the cluster had beside Cassandra works in its new place, and names what is left in the old one. Pure. */
+/**
+ * Builds the final plan steps, which verify Medusa, Reaper and metrics in the new Kubernetes cluster and list the Helm
+ * releases that remain in the old one.
+ */
 final class AftercareSteps {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

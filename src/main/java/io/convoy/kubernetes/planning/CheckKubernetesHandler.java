@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks at both Kubernetes clusters once more; a blocker stops the run until it is gone. */
+/** Repeats the planning checks on both Kubernetes clusters. A blocking finding stops the run until it is resolved. */
 @Singleton
 final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> {
 

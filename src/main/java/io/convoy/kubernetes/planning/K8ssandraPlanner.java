@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Plans how a K8ssandra cluster moves to another Kubernetes cluster: what happens there, woven into the plan of its datacenter. */
+/**
+ * Plans the migration of a K8ssandra cluster to another Kubernetes cluster, by inserting the Kubernetes steps into the
+ * Cassandra datacenter plan.
+ */
 @Singleton
 final class K8ssandraPlanner implements Planner {
 
@@ -86,7 +89,10 @@ final class K8ssandraPlanner implements Planner {
                 sketch.filler());
     }
 
-    /** What the customer wants of the new resource besides what Convoy generates. */
+    /**
+     * Loads the user's template, which is merged into the generated K8ssandraCluster; an empty resource if the
+     * inventory names none.
+     */
     static Resource template(Cluster cluster) {
         return cluster.target()
                 .flatMap(target -> target.access())

@@ -16,10 +16,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Everything on Kubernetes that stands in the way of a move, or that a reviewer must know. Pure. */
+/**
+ * Collects the findings of a K8ssandra migration: conditions on Kubernetes that block it, and risks that a reviewer
+ * must know. This class performs no I/O.
+ */
 final class KubernetesFindings {
 
-    /** Enough to log in, with three replicas in the datacenter: a quorum of these. */
+    /** The smallest datacenter in which logins work: a quorum of the three {@code system_auth} replicas. */
     private static final int FEWEST_NODES = 2;
 
     private static final int REPLICAS = 3;
@@ -190,7 +193,10 @@ final class KubernetesFindings {
         }
     }
 
-    /** What comes along, and what people expect of it that it cannot do. */
+    /**
+     * Checks the features that are copied to the new cluster (Medusa, Reaper, Stargate, inline secrets) and reports
+     * their limitations.
+     */
     private void carried(K8ssandraCluster cluster) {
         Resource spec = cluster.resource().at("spec");
         if (cluster.hasMedusa()) {
@@ -300,7 +306,7 @@ final class KubernetesFindings {
         findings.add(new Finding(Severity.NOTE, subject, message, remedy));
     }
 
-    /** Those that stop a run, in one text; empty when there is none. */
+    /** Joins all blocking findings into one text, which is empty if there are none. */
     static String blockers(List<Finding> findings) {
         return String.join(
                 " ",

@@ -25,10 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a plan is made for: a K8ssandraCluster comes to another Kubernetes cluster, as a cluster of its own in the same ring.
+ * The input of a K8ssandra plan. The source K8ssandraCluster is replaced by a new one on another Kubernetes cluster,
+ * which joins the same Cassandra ring.
  *
- * @param view of both sides; empty where one of them could not be seen
- * @param template what the customer wants of the new resource
+ * @param snapshot the state of both Kubernetes clusters, or empty if either could not be read
+ * @param template the user's overrides for the new K8ssandraCluster resource
  */
 record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource template) {
 
@@ -36,7 +37,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
 
     private static final int MOST_SEEDS = 3;
 
-    /** Refuses a cluster of whose target it cannot make a plan. */
+    /** Rejects a cluster whose target has no datacenters, or has one that replaces no source datacenter. */
     KubernetesMove {
         List<TargetDatacenter> planned =
                 cluster.target().map(Target::datacenters).orElse(List.of());
@@ -49,12 +50,11 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
         }
     }
 
-    /** The new datacenters. */
     List<TargetDatacenter> planned() {
         return cluster.target().map(Target::datacenters).orElse(List.of());
     }
 
-    /** The datacenters that go, as Cassandra calls them. */
+    /** Returns the Cassandra names of the datacenters that are replaced. */
     List<String> sources() {
         return planned().stream()
                 .flatMap(datacenter -> datacenter.replaces().stream())
@@ -80,7 +80,10 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
         return view.map(KubernetesView::datacenters).orElse(List.of());
     }
 
-    /** Everything that is in the ring as far as the old operator knows, as Cassandra calls it. */
+    /**
+     * Returns the Cassandra names of all datacenters that the source's k8ssandra-operator knows, including external
+     * ones.
+     */
     List<String> knownDatacenters() {
         TreeSet<String> names = new TreeSet<>();
         old().ifPresent(found -> {
@@ -90,7 +93,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
         return List.copyOf(names);
     }
 
-    /** The nodes that go by datacenter, each by the name of its pod. */
+    /** Returns the nodes of each replaced datacenter. A node is named after its pod. */
     Map<String, List<PlannedNode>> nodes() {
         return datacenters().stream()
                 .filter(datacenter -> sources().contains(datacenter.cassandraName()))
@@ -104,7 +107,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
                 .toList();
     }
 
-    /** Nodes of different racks first, so that the loss of a rack leaves the new nodes somebody to gossip with. */
+    /** Chooses seed addresses, preferring nodes in different racks so that a seed survives the loss of one rack. */
     List<String> seeds() {
         List<PodNode> nodes = datacenters().stream()
                 .flatMap(datacenter -> datacenter.nodes().stream())
@@ -116,7 +119,10 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
         return Stream.concat(first.stream(), others.stream()).limit(MOST_SEEDS).toList();
     }
 
-    /** The new K8ssandraCluster; empty where the old one could not be read, or lacks what shall be replaced. */
+    /**
+     * Builds the new K8ssandraCluster resource. The result is empty if the source resource could not be read or lacks a
+     * datacenter that is to be replaced.
+     */
     Optional<Resource> manifest() {
         return old().filter(found -> sources().stream()
                         .allMatch(name -> found.datacenter(name).isPresent()))
@@ -131,7 +137,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
                 .toList();
     }
 
-    /** How it differs from the old one, for reviewers. */
+    /** Describes for reviewers how the new K8ssandraCluster differs from the source. */
     List<String> changes() {
         return manifest()
                 .map(manifest ->

@@ -27,13 +27,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What happens on Kubernetes while a K8ssandra cluster moves, and why in this order. Pure.
+ * Builds the Kubernetes steps of a K8ssandra migration plan, without I/O. Three constraints determine their order:
  *
  * <ol>
- *   <li>The old operators stop before anything changes that they would put back, and run again when all of it is taken back, or when
- *       the old cluster is marked for deletion.
- *   <li>The new cluster comes up in the same ring. Its operator fills no datacenter that is its first: Convoy does.
- *   <li>The new operator forgets the old datacenters before their keyspaces do: else it would give them back.
+ * <li>The source's operators are paused before any change that they would revert. They resume after a complete
+ * rollback, or once the source cluster is marked for deletion.
+ * <li>The new cluster joins the same ring. Its operator never rebuilds the first datacenter of a cluster, so Convoy
+ * does that.
+ * <li>The source datacenters are removed from the new K8ssandraCluster before they are removed from the keyspaces.
+ * Otherwise the new operator would restore their replicas.
  * </ol>
  */
 final class KubernetesPhases {
@@ -145,7 +147,7 @@ final class KubernetesPhases {
         return steps;
     }
 
-    /** Those whose volumes nobody has protected yet. */
+    /** Returns the source datacenters whose volumes are not yet protected from deletion. */
     private List<String> unprotected() {
         return move.datacenters().stream()
                 .filter(datacenter -> !datacenter.keepsVolumes())

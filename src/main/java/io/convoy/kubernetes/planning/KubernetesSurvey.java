@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Looks at both Kubernetes clusters of a move, changing nothing. What Convoy may not see is missing, and listed as missing permissions. */
+/**
+ * Reads the state of the source and target Kubernetes clusters without changing anything. Resources that Convoy may not
+ * read are omitted, and the missing permissions are listed.
+ */
 @Singleton
 final class KubernetesSurvey {
 
@@ -29,7 +32,10 @@ final class KubernetesSurvey {
         this.clusters = clusters;
     }
 
-    /** Throws {@link io.convoy.kubernetes.client.KubernetesTrouble} where one of them does not answer. */
+    /**
+     * Reads both Kubernetes clusters, and throws {@link io.convoy.kubernetes.client.KubernetesException} if either does
+     * not respond.
+     */
     KubernetesView look(Cluster cluster) {
         Sides sides = Sides.of(cluster, clusters);
         SideView old = withOperators(
@@ -49,7 +55,7 @@ final class KubernetesSurvey {
         if (fresh.at().standardRebuild()) {
             needed.addAll(NeededPermissions.rebuild(namespace));
         }
-        // A template may add it.
+        // A template may add Medusa even if the source has none.
         if (fresh.at().template().isPresent()
                 || old.cluster().filter(K8ssandraCluster::hasMedusa).isPresent()) {
             needed.addAll(NeededPermissions.backup(namespace));
@@ -57,7 +63,10 @@ final class KubernetesSurvey {
         return needed;
     }
 
-    /** Only the old side's operators are changed. */
+    /**
+     * Adds the permissions that are missing for pausing the side's operators. Only the source's operators are ever
+     * paused.
+     */
     private static SideView withOperators(SideView side, KubernetesApi api) {
         List<Permission> needed = side.operators().stream()
                 .map(found -> found.operator().namespace())
@@ -94,7 +103,7 @@ final class KubernetesSurvey {
                 .toList();
     }
 
-    /** Of all namespaces, or at least of the cluster's own. */
+    /** Lists resources in all namespaces if Convoy may, or else in the given namespace only. */
     private static Stream<Resource> visible(KubernetesApi api, ResourceKind kind, String namespace) {
         if (mayRead(api, kind, KubernetesApi.EVERYWHERE, "list")) {
             return api.list(kind, KubernetesApi.EVERYWHERE).stream();

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Both Kubernetes clusters at one moment.
+ * The state of the source and target Kubernetes clusters at one moment.
  *
- * @param datacenters of the old cluster
- * @param storageClasses of the new side
+ * @param datacenters the CassandraDatacenter resources of the source cluster
+ * @param storageClasses the names of the target's storage classes
  */
 record KubernetesView(SideView old, SideView fresh, List<CassandraDatacenter> datacenters, Set<String> storageClasses) {
 
@@ -22,12 +22,12 @@ record KubernetesView(SideView old, SideView fresh, List<CassandraDatacenter> da
     }
 
     /**
-     * One of them.
+     * The state of one Kubernetes cluster, source or target.
      *
-     * @param version of the API server
-     * @param cluster the K8ssandraCluster that the inventory names
-     * @param neighbours others that the same operators look after
-     * @param missing permissions that Convoy lacks, in words
+     * @param version the version of the API server
+     * @param cluster the K8ssandraCluster that the inventory names, if it exists
+     * @param otherClusters the other K8ssandraClusters that the same operators manage
+     * @param missingPermissions descriptions of the permissions that Convoy lacks
      */
     record SideView(
             String version,

@@ -11,7 +11,10 @@ import io.convoy.kubernetes.model.ResourceKind;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a plan does on each side, as roles of Kubernetes name it; {@code k8s/rbac} has a role for each side with just that. */
+/**
+ * Lists the RBAC permissions that a plan needs on the source and target Kubernetes clusters. The roles in {@code
+ * k8s/rbac} grant exactly these.
+ */
 final class NeededPermissions {
 
     private NeededPermissions() {}
@@ -35,12 +38,12 @@ final class NeededPermissions {
                 .toList();
     }
 
-    /** On the new side, where its operator may be asked to rebuild. */
+    /** Returns the additional permissions on the target if its operator may be asked to rebuild a datacenter. */
     static List<Permission> rebuild(String namespace) {
         return of(ResourceKind.CASSANDRA_TASK, namespace, "get", "delete").toList();
     }
 
-    /** On the new side of a cluster that may have Medusa. */
+    /** Returns the additional permissions on the target if the cluster may use Medusa. */
     static List<Permission> backup(String namespace) {
         return Stream.concat(
                         of(ResourceKind.MEDUSA_BACKUP_JOB, namespace, "get", "create", "patch"),
@@ -48,7 +51,7 @@ final class NeededPermissions {
                 .toList();
     }
 
-    /** In the namespaces where the operators were found. */
+    /** Returns the permissions for pausing the operators that run in the given namespace. */
     static List<Permission> operators(String namespace) {
         return of(DEPLOYMENT, namespace, "get", "patch").toList();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds values in a resource that look like secrets, by the names of their keys. */
+/** Finds plain-text secrets in a Kubernetes resource, judging by the names of their keys. */
 final class PlainSecrets {
 
     private static final Pattern KEY = Pattern.compile("(?i).*(password|passwd|secretkey|authparams|token)$");
@@ -13,7 +13,7 @@ final class PlainSecrets {
 
     private PlainSecrets() {}
 
-    /** Where they stand, never what they are. */
+    /** Returns the dotted paths of the secrets, never their values. */
     static List<String> in(Resource resource) {
         List<String> found = new ArrayList<>();
         collect("", resource, found);
@@ -28,7 +28,7 @@ final class PlainSecrets {
             } else if (part.text(key).isPresent()) {
                 boolean named =
                         KEY.matcher(key).matches() && !HARMLESS.matcher(key).matches();
-                // An environment variable: its name stands beside its value.
+                // An environment variable keeps its name in a sibling field of its value.
                 boolean variable = key.equals("value")
                         && part.text("name")
                                 .filter(name -> KEY.matcher(name).matches())

@@ -10,7 +10,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Where the new K8ssandraCluster would not fit the ring that it joins: a customer's template may overwrite anything. Pure. */
+/**
+ * Checks that the new K8ssandraCluster is compatible with the ring that it joins, because the user's template can
+ * override any field. This class performs no I/O.
+ */
 final class RingFindings {
 
     private static final Pattern ADDRESS =

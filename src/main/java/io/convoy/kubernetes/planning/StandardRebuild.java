@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Fills new datacenters as K8ssandra does: the first one through the Management API of its pods, since its operator takes no old
- * datacenter as a source, and every further one by that operator, from the first. Pure.
+ * Plans the rebuild of new datacenters with K8ssandra's own mechanisms, without I/O. The first datacenter is rebuilt
+ * through the Management API of its pods, because its operator does not accept an external datacenter as a source. The
+ * operator rebuilds every further datacenter from the first.
  */
 record StandardRebuild(KubernetesMove move) implements PlatformPhases.Filler {
 

@@ -1,4 +1,7 @@
-/** Looks at both Kubernetes clusters and writes the change plan of a K8ssandra cluster. Its door is {@link K8ssandraPlanner}. */
+/**
+ * Reads the source and target Kubernetes clusters and builds the change plan of a K8ssandra cluster. The entry point is
+ * {@link K8ssandraPlanner}.
+ */
 @NullMarked
 package io.convoy.kubernetes.planning;
 

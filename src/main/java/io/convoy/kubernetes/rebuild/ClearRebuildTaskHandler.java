@@ -10,7 +10,10 @@ import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Withdraws the order before it deletes the task, which the operator would make anew otherwise. */
+/**
+ * Deletes a datacenter's rebuild task. The handler withdraws the rebuild request first, because k8ssandra-operator
+ * would otherwise recreate the task.
+ */
 @Singleton
 final class ClearRebuildTaskHandler implements StatelessHandler<ClearRebuildTask> {
 

@@ -14,17 +14,24 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Long work that pods do for whoever asks their Management API. A pod forgets its jobs when it restarts. */
+/**
+ * Starts and polls asynchronous jobs through the Management API of Cassandra pods. A pod loses its jobs when it
+ * restarts.
+ */
 record ManagementJobs(PodHttp http) {
 
     private static final int PORT = 8080;
     private static final int NOT_FOUND = 404;
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** @param status {@code WAITING}, also while it is worked on; then {@code COMPLETED} or {@code ERROR} */
+    /**
+     * The state of one job.
+     *
+     * @param status {@code WAITING} while the job is queued or running, then {@code COMPLETED} or {@code ERROR}
+     */
     record Job(String status, String error) {}
 
-    /** With the certificate that the datacenter's operator shows, where it has one. */
+    /** Creates a client that presents the same certificate as the datacenter's operator, if one is configured. */
     static ManagementJobs of(Sides.Side side, K8ssandraDatacenter datacenter) {
         return new ManagementJobs(datacenter
                 .text("managementApiAuth", "manual", "clientSecretName")
@@ -34,7 +41,10 @@ record ManagementJobs(PodHttp http) {
                 .orElse(PodHttp.PLAIN));
     }
 
-    /** Answers with the id of the job. A second one waits for the first, and then skips what that has copied. */
+    /**
+     * Starts a rebuild on a pod and returns the job's id. A second rebuild waits for the first and then skips the
+     * ranges that the first has copied.
+     */
     String rebuild(PodNode pod, String source) {
         PodHttp.Answer answer = send("POST", pod, "/api/v1/ops/node/rebuild?src_dc=", source);
         String id = answer.text().strip();

@@ -13,7 +13,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Orders the rebuild and follows its task. One that has failed stays for people to read until the next attempt replaces it. */
+/**
+ * Asks k8ssandra-operator to rebuild a datacenter and follows the resulting task. A failed task is kept for inspection
+ * until the next attempt replaces it.
+ */
 @Singleton
 final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, RebuildByOperatorHandler.FailedTask> {
 
@@ -77,6 +80,6 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
         return Outcome.retry("The task " + order.taskName() + " " + fault.get());
     }
 
-    /** The one whose failure has been told. */
+    /** The task whose failure has already been reported. */
     record FailedTask(String uid) {}
 }

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What has k8ssandra-operator rebuild a datacenter: annotations of its cluster, to which it answers with one task. */
+/**
+ * A request that k8ssandra-operator rebuild a datacenter. The request consists of annotations on the K8ssandraCluster,
+ * to which the operator responds by creating one CassandraTask.
+ */
 record RebuildOrder(Sides.Side side, K8ssandraDatacenter datacenter) {
 
     private static final String REPLICATION = "k8ssandra.io/dc-replication";
@@ -19,7 +22,10 @@ record RebuildOrder(Sides.Side side, K8ssandraDatacenter datacenter) {
         return new RebuildOrder(sides.fresh(), sides.fresh().datacenter(datacenter));
     }
 
-    /** The operator takes it back when the task has ended, however that was. */
+    /**
+     * Returns whether the request is still set. k8ssandra-operator removes it when the task ends, whether or not the
+     * task succeeded.
+     */
     boolean stands() {
         return side.existing().filled().equals(Optional.of(datacenter.resourceName()));
     }

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Has the pods of one rack after the other rebuild, and asks again a pod that has failed or has forgotten its job. */
+/**
+ * Rebuilds the pods of a datacenter one rack at a time. A pod's rebuild is restarted if it failed or if the pod has
+ * lost its job.
+ */
 @Singleton
 final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHandler.Jobs> {
 
@@ -89,6 +92,10 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
         return new Outcome.Waiting(Progress.of(detail, (double) done / pods.size(), List.of()), LOOK_AGAIN);
     }
 
-    /** @param byPod the id of each pod's job, or {@code COMPLETED} */
+    /**
+     * The step memory, which tracks the rebuild job of each pod.
+     *
+     * @param byPod the job id, or {@code COMPLETED}, by pod name
+     */
     record Jobs(Map<String, String> byPod) {}
 }

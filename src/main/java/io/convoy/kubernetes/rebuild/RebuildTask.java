@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
-/** A CassandraTask that rebuilds a datacenter. It is complete when every pod has had its turn, also where all have failed. Pure. */
+/**
+ * A read-only view of a CassandraTask that rebuilds a datacenter. The task counts as complete once every pod has been
+ * tried, even if all of them failed.
+ */
 record RebuildTask(Resource resource) {
 
     String uid() {
@@ -18,7 +21,10 @@ record RebuildTask(Resource resource) {
         return resource.isTrue("Complete") || resource.has("status", "completionTime");
     }
 
-    /** Why one that has ended has not filled so many pods from that source; pods' own words are on further lines. */
+    /**
+     * Explains why a finished task did not rebuild all pods from the given source, or returns empty if it did. The
+     * pods' own error messages follow on separate lines.
+     */
     Optional<String> fault(int pods, String source) {
         String errors = resource.entries("status", "podStatuses").entrySet().stream()
                 .filter(pod -> pod.getValue().text("status").equals(Optional.of("ERROR")))

@@ -1,4 +1,7 @@
-/** Steps that fill new datacenters in K8ssandra's own ways: through the Management API, and by a task of its operator. */
+/**
+ * Step handlers that rebuild new datacenters with K8ssandra's own mechanisms: the Management API, or a task of
+ * k8ssandra-operator.
+ */
 @NullMarked
 package io.convoy.kubernetes.rebuild;
 

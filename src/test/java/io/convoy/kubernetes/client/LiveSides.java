@@ -2,12 +2,14 @@ package io.convoy.kubernetes.client;
 
 import java.nio.file.Path;
 
-/** Convoy's own client, for API servers that run. */
+/** Creates Convoy's real Kubernetes clients, for tests with running API servers. */
 public final class LiveSides {
 
     private LiveSides() {}
 
-    /** Lets the inventory name a kubeconfig, as the server's configuration would. */
+    /**
+     * Returns the clients, and allows the inventory to refer to the kubeconfig, as the server's configuration would.
+     */
     public static KubernetesClusters allowed(Path kubeconfig) {
         System.setProperty("convoy.secrets.directories", String.valueOf(kubeconfig.getParent()));
         return new LiveClusters();

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** A Kubernetes cluster in memory, which validates nothing and has no controllers. Tests may play these. */
+/** An in-memory Kubernetes cluster without validation or controllers. Tests can act as the controllers. */
 public final class TestKubernetes implements KubernetesApi {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -28,7 +28,7 @@ public final class TestKubernetes implements KubernetesApi {
     private final Map<String, Map<String, Object>> resources = new TreeMap<>();
     private Predicate<Permission> allowed = permission -> true;
 
-    /** One that holds what stands in a resource of the tests. */
+    /** Returns a cluster with the objects in the given YAML test resource. */
     public static TestKubernetes of(String file) {
         TestKubernetes cluster = new TestKubernetes();
         try (InputStream text = Objects.requireNonNull(
@@ -44,7 +44,7 @@ public final class TestKubernetes implements KubernetesApi {
         return cluster;
     }
 
-    /** From now on only this. */
+    /** Grants only the matching permissions from now on. */
     public void allow(Predicate<Permission> permissions) {
         allowed = permissions;
     }
@@ -54,12 +54,12 @@ public final class TestKubernetes implements KubernetesApi {
         resources.put(key(resource.text("kind").orElseThrow(), resource.namespace(), resource.name()), copy(tree));
     }
 
-    /** Changes a resource as somebody else would. */
+    /** Patches a resource, as another Kubernetes client would. */
     public void change(ResourceKind kind, String namespace, String name, Map<String, ?> patch) {
         merge(Objects.requireNonNull(resources.get(key(kind.word(), namespace, name)), name), patch);
     }
 
-    /** As controllers do when they have done what a finalizer stands for. */
+    /** Removes a resource despite its finalizers, as happens when the controllers have finished their cleanup. */
     public void remove(ResourceKind kind, String namespace, String name) {
         resources.remove(key(kind.word(), namespace, name));
     }
@@ -69,7 +69,7 @@ public final class TestKubernetes implements KubernetesApi {
         return "v1.31.2";
     }
 
-    /** Of which it has one. */
+    /** Returns whether the cluster holds at least one resource of the kind. */
     @Override
     public boolean knows(ResourceKind kind) {
         return resources.values().stream()

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The old and the new Kubernetes cluster of {@code inventory/k8ssandra.yaml}, in memory. */
+/** Holds the source and target Kubernetes clusters of {@code inventory/k8ssandra.yaml} in memory. */
 public final class TestSides implements KubernetesClusters {
 
     public final TestKubernetes old = TestKubernetes.of("old-side.yaml");
@@ -36,7 +36,10 @@ public final class TestSides implements KubernetesClusters {
         return access.context().equals(Optional.of("old")) ? old : fresh;
     }
 
-    /** Puts a cluster with these options on the new side; its datacenter {@code dc_new} has a pod and a rack for each address. */
+    /**
+     * Adds a K8ssandra cluster with the given options to the target. Its datacenter {@code dc_new} has one pod and one
+     * rack for each address.
+     */
     public void arrive(Map<String, Object> options, String... addresses) {
         Map<String, Object> cassandra = new HashMap<>(options);
         cassandra.put(
@@ -51,7 +54,7 @@ public final class TestSides implements KubernetesClusters {
         put(ResourceKind.CASSANDRA_DATACENTER, "dc-new", Map.of("status", Map.of("nodeStatuses", pods)));
     }
 
-    /** Creates or changes a resource on the new side. */
+    /** Creates or changes a resource in the target Kubernetes cluster. */
     public void put(ResourceKind kind, String name, Map<String, ?> rest) {
         fresh.apply(
                 kind,
@@ -72,12 +75,12 @@ public final class TestSides implements KubernetesClusters {
                 JsonNotes.empty());
     }
 
-    /** The cluster {@code orders} of that inventory. */
+    /** Returns the cluster {@code orders} of {@code inventory/k8ssandra.yaml}. */
     public static Cluster orders() {
         return orders("");
     }
 
-    /** With more keys in the place where it goes. */
+    /** Returns the cluster {@code orders} with extra YAML keys in its target's Kubernetes settings. */
     public static Cluster orders(String more) {
         try {
             byte[] file = Files.readString(Path.of("inventory", "k8ssandra.yaml"))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Pauses in memory, of one Convoy. */
+/** Stores the pauses of Kubernetes operators in memory. It takes no locks, so it models a single Convoy instance. */
 public final class TestPauses implements PauseLedger {
 
     private final List<OperatorPause> pauses = new ArrayList<>();

@@ -9,7 +9,7 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.model.ChangePlan;
 import java.util.Optional;
 
-/** Plans the move of the K8ssandra cluster of {@link TestSides}. */
+/** Plans the migration of the K8ssandra cluster in {@link InMemoryKubernetesClients}. */
 public final class TestK8ssandraPlans {
 
     private TestK8ssandraPlans() {}
