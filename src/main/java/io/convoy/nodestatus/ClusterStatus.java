@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of a cluster's nodes.
+ * The last known status of a cluster's nodes.
  *
- * @param version moves, never backwards, when anything but {@code asOf} and an estimated time changes
- * @param asOf when the cluster was last looked at; empty when it never was
- * @param timeToLive how long after {@code asOf} this may be relied on
- * @param fullyAvailable whether every node of the cluster is, and this was seen lately
+ * @param version a number that increases whenever anything changes, other than {@code asOf} and estimated times
+ * @param asOf when the cluster was last probed, or empty if it never was
+ * @param timeToLive how long after {@code asOf} this status may be relied on
+ * @param fullyAvailable whether a recent probe found every member node fully available
  * @param schemaChanges whether tables may be dropped, truncated or altered now
  */
 public record ClusterStatus(

@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The status of clusters as it is to be told now. What was seen is in the database, so every Convoy instance tells the same
- * under the same version; the freeze and the age of what was seen are judged anew each time.
+ * Derives the current status of clusters from stored observations. The observations are in the database, so every
+ * Convoy instance reports the same status under the same version. The schema freeze and the observation's age are
+ * evaluated on every read.
  */
 @ApplicationScoped
 class ClusterStatuses {
@@ -45,7 +46,7 @@ class ClusterStatuses {
         this.clock = clock;
     }
 
-    /** The status for somebody who asks, whereby the cluster is watched for some minutes. */
+    /** Returns a cluster's status and records the request, which keeps the cluster monitored for a few minutes. */
     @Transactional(TxType.REQUIRES_NEW)
     ClusterStatus tell(ClusterName cluster) {
         StatusStore.Stored stored = store.of(cluster);
@@ -80,7 +81,7 @@ class ClusterStatuses {
                 verdict.nodes());
     }
 
-    /** Whether the cluster has been looked at lately. */
+    /** Returns whether the cluster's last observation is within its time to live. */
     @Transactional(TxType.REQUIRES_NEW)
     boolean isFresh(ClusterName cluster) {
         return store.of(cluster).observation().isFresh(now(), config.timeToLive());
@@ -92,7 +93,10 @@ class ClusterStatuses {
                 .isPresent();
     }
 
-    /** For each cluster a text that is another one whenever {@link #tell} may answer otherwise; none for one that is not there. */
+    /**
+     * Returns a token per cluster that changes whenever the result of {@link #readStatus} may have changed. Clusters
+     * without a stored status are omitted.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     Map<ClusterName, String> stamps(Collection<ClusterName> clusters) {
         Map<ClusterName, String> frozen = permissions.stamps();
@@ -101,7 +105,7 @@ class ClusterStatuses {
                         Map.Entry::getKey, entry -> entry.getValue() + " " + frozen.getOrDefault(entry.getKey(), "")));
     }
 
-    /** Keeps what a look that began at {@code asOf} saw. */
+    /** Stores the nodes found by a probe that started at {@code asOf}. */
     @Transactional(TxType.REQUIRES_NEW)
     void seen(Cluster cluster, Instant asOf, List<ObservedNode> nodes) {
         StatusStore.Stored stored = store.of(cluster.name());
@@ -110,7 +114,7 @@ class ClusterStatuses {
         keep(cluster.name(), Observation.of(asOf, list.after(nodes)));
     }
 
-    /** Keeps that a look that began at {@code asOf} saw nothing. */
+    /** Stores the failure of a probe that started at {@code asOf}. */
     @Transactional(TxType.REQUIRES_NEW)
     void unseen(Cluster cluster, Instant asOf, String why) {
         StatusStore.Stored stored = store.of(cluster.name());

@@ -1,6 +1,6 @@
 package io.convoy.nodestatus;
 
-/** Where a node is in its life. */
+/** The stage of a node's life cycle, from planned to deleted. */
 public enum Lifecycle {
     PLANNED,
     PROVISIONING,
@@ -16,7 +16,7 @@ public enum Lifecycle {
     FAILED,
     UNREACHABLE;
 
-    /** Whether the cluster's other nodes count on such a node. */
+    /** Returns whether the other nodes of the cluster depend on a node in this stage. */
     boolean isInService() {
         return switch (this) {
             case PLANNED, PROVISIONING, PROVISIONED, DELETED, DEFERRED -> false;

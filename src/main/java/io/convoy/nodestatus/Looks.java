@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
-/** Looks at live clusters with the probe that knows their kind; never at one cluster twice at the same time. */
+/**
+ * Probes live clusters in the background with the {@link StatusProbe} for their kind. A cluster is never probed twice
+ * at the same time.
+ */
 @ApplicationScoped
 class Looks {
 
@@ -32,12 +35,12 @@ class Looks {
         return tasks.underWay().size();
     }
 
-    /** Looks at the cluster, or joins the look that is under way; done when its result is kept. */
+    /** Starts a probe of the cluster or joins the running one. The future completes when the result is stored. */
     CompletableFuture<Void> at(Cluster cluster) {
         return tasks.join(cluster.name(), () -> look(cluster));
     }
 
-    /** The same for those who do not wait for it. */
+    /** Starts a probe of the cluster unless one is running, without waiting for it. */
     void begin(Cluster cluster) {
         tasks.begin(cluster.name(), () -> look(cluster));
     }

@@ -17,10 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All nodes of one cluster: those that it tells of, those that it told of before, and those that the inventory knows besides.
+ * Builds the list of a cluster's nodes from three sources: the latest probe, the previous observation and the
+ * inventory.
  *
- * <p>A node of the inventory is taken to be the one that was seen with its address or name. Nodes that the inventory only
- * counts have no address yet: each node seen in their rack takes the place of one of them.
+ * <p>An inventory node matches the observed node with the same address or name. Nodes that the inventory only counts
+ * have no address yet, so each observed node in their rack matches one of them.
  */
 final class NodeList {
 
@@ -30,10 +31,11 @@ final class NodeList {
     private final Instant now;
 
     /**
-     * Starts from the last observation.
+     * Creates a merger that starts from the previous observation.
      *
-     * @param retired the datacenters from before the cluster's last move, whose nodes stay listed as deleted
-     * @param before the nodes as they were last time
+     * @param retiredDatacenters the datacenters from before the cluster's last migration, whose nodes stay listed as
+     *     deleted
+     * @param previousNodes the nodes of the previous observation
      */
     NodeList(Cluster cluster, List<Datacenter> retired, List<NodeStatus> before, Instant now) {
         this.retired = retired;
@@ -42,7 +44,7 @@ final class NodeList {
         this.now = now;
     }
 
-    /** After a look that the cluster answered. */
+    /** Returns all nodes after a successful probe. */
     List<NodeStatus> after(List<ObservedNode> observed) {
         List<NodeStatus> nodes = new ArrayList<>();
         observed.forEach(node -> nodes.add(seen(node)));
@@ -51,7 +53,7 @@ final class NodeList {
         return List.copyOf(nodes);
     }
 
-    /** After a look that the cluster did not answer. */
+    /** Returns all nodes after a failed probe, with the former members marked as unreachable. */
     List<NodeStatus> afterFailure(String why) {
         List<NodeStatus> nodes = new ArrayList<>();
         before.values().stream()
@@ -83,7 +85,10 @@ final class NodeList {
                 .findFirst();
     }
 
-    /** Nodes that were members and are no more, for as long as the inventory has, or remembers, their datacenter. */
+    /**
+     * Returns former members as deleted nodes, for as long as their datacenter is in the inventory or among the retired
+     * ones.
+     */
     private List<NodeStatus> gone(List<NodeStatus> present) {
         Set<String> names = present.stream().map(NodeStatus::name).collect(Collectors.toSet());
         Set<String> datacenters = Stream.concat(datacenters(), retired.stream())
@@ -141,7 +146,7 @@ final class NodeList {
                 .map(Target.TargetDatacenter::datacenter);
     }
 
-    /** Which nodes of the inventory are among the known ones. */
+    /** Matches inventory nodes against the nodes that are already listed. */
     private static final class Places {
 
         private final Set<String> names;

@@ -6,13 +6,13 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * One node as Convoy shows it.
+ * The status of one node as Convoy reports it.
  *
- * @param address empty where none is known yet
- * @param member whether it is a working part of the cluster, which therefore depends on it; the others are to come or gone
- * @param since when it entered this part of its life, as far as Convoy saw it
- * @param operation what it is busy with, its progress in whole hundredths
- * @param reason why it is not fully available; empty where it is
+ * @param address the node's address, or an empty string if none is known yet
+ * @param member whether the cluster depends on the node; other nodes have yet to join or have left
+ * @param since when Convoy first saw the node in this life cycle stage
+ * @param operation the node's current operation, with its progress rounded down to whole percent
+ * @param reason why the node is not fully available, or an empty string if it is
  */
 public record NodeStatus(
         String name,
@@ -58,7 +58,7 @@ public record NodeStatus(
         return new NodeStatus(name, address, datacenter, rack, stillMember, next, start, Optional.empty(), false, why);
     }
 
-    /** Without what changes at every look. */
+    /** Returns a copy without the estimated remaining time, which changes with every probe. */
     NodeStatus withoutNoise() {
         Optional<ObservedNode.Operation> steady =
                 operation.map(busy -> new ObservedNode.Operation(busy.kind(), busy.progress(), OptionalLong.empty()));

@@ -4,27 +4,27 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** Settings of node status. */
+/** The settings for monitoring the status of nodes. */
 @ConfigMapping(prefix = "convoy.node-status")
 interface NodeStatusConfig {
 
-    /** How long what was seen may be relied on. */
+    /** How long an observation may be relied on. */
     @WithDefault("15s")
     Duration timeToLive();
 
-    /** How long those who ask first are kept waiting for the first look at a cluster. */
+    /** How long a request waits for a probe if the cluster has no fresh observation. */
     @WithDefault("3s")
     Duration firstLook();
 
-    /** How long a cluster is looked at after somebody has asked for its status. */
+    /** How long a cluster stays monitored after its status was last requested. */
     @WithDefault("5m")
     Duration watchedAfterAsking();
 
-    /** How often Convoy finds out whether the status of clusters that are asked for has changed. */
+    /** How often Convoy checks the database for changes to the status of requested clusters. */
     @WithDefault("20ms")
     Duration feedEvery();
 
-    /** How many clusters are looked at at the same time. */
+    /** The maximum number of clusters that are probed at the same time. */
     @WithDefault("32")
     int looksAtOnce();
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
-/** Tells what the nodes of a cluster are doing: now, or as soon as it changes. */
+/** Provides the status of a cluster's nodes, either immediately or as soon as it changes. */
 @ApplicationScoped
 public class NodeStatuses {
 
@@ -32,7 +32,10 @@ public class NodeStatuses {
         this.config = config;
     }
 
-    /** The status now. A cluster that was not looked at lately is looked at first, for a few seconds at most. */
+    /**
+     * Returns the current status. If the last observation is stale, this first waits a few seconds at most for a new
+     * probe.
+     */
     public ClusterStatus now(Cluster cluster) {
         if (!statuses.isFresh(cluster.name())) {
             lookFor(cluster, config.firstLook());
@@ -40,7 +43,7 @@ public class NodeStatuses {
         return board.tell(cluster.name());
     }
 
-    /** The status as it was last seen, for those who do not wait for the cluster; it is looked at meanwhile. */
+    /** Returns the last known status without waiting. If it is stale, a probe starts in the background. */
     public ClusterStatus lastSeen(Cluster cluster) {
         if (!statuses.isFresh(cluster.name())) {
             CompletableFuture<Void> unused = looks.at(cluster);
@@ -57,18 +60,18 @@ public class NodeStatuses {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("A look keeps its failures to itself", e);
+            throw new IllegalStateException("A status probe must not propagate its failures", e);
         }
     }
 
-    /** The status as {@link #now} would tell it, where that can be known without the database. */
+    /** Returns what {@link #readCurrent} would return, provided that it is known without querying the database. */
     public Optional<ClusterStatus> known(ClusterName cluster) {
         return board.current(cluster);
     }
 
     /**
-     * The status as soon as its version is another one than {@code since}, and at the latest after {@code wait}. No thread is
-     * held meanwhile.
+     * Returns the status as soon as its version differs from {@code knownVersion}, or when the timeout expires. No
+     * thread is blocked meanwhile.
      */
     public Uni<ClusterStatus> after(Cluster cluster, long since, Duration wait) {
         ClusterStatus status =
@@ -79,15 +82,16 @@ public class NodeStatuses {
     }
 
     /**
-     * The same for a cluster whose status is {@link #known}, at the least cost that somebody who waits can have.
+     * Waits like {@link #awaitChange}, but with the lower overhead of a callback. The cluster's status must be cached,
+     * see {@link #findCached}.
      *
-     * @return ends the waiting
+     * @return an action that cancels the wait
      */
     public Runnable await(ClusterName cluster, long since, Duration wait, StatusListener listener) {
         return board.await(cluster, since, wait, listener);
     }
 
-    /** The status now, each time that its version moves, and every {@code timeToLive} besides. */
+    /** Emits the status immediately, then on every version change, and at least once per {@code timeToLive}. */
     public Multi<ClusterStatus> stream(Cluster cluster) {
         ClusterStatus first = now(cluster);
         AtomicLong last = new AtomicLong(first.version());

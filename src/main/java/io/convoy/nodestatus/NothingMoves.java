@@ -5,7 +5,10 @@ import io.quarkus.arc.DefaultBean;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Set;
 
-/** Watches nothing of its own accord where nothing in this Convoy knows of runs. */
+/**
+ * The default {@link WatchedClusters}, which watches no cluster. It applies if no other bean provides the clusters that
+ * have runs.
+ */
 @DefaultBean
 @ApplicationScoped
 class NothingMoves implements Watched {

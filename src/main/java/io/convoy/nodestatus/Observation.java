@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one look at a cluster found.
+ * The result of one probe of a cluster.
  *
- * @param asOf when the look began; empty where nobody has looked yet
- * @param failure why the cluster could not be asked
- * @param nodes as they were seen, or as they were known before
+ * @param asOf when the probe started, or empty if the cluster was never probed
+ * @param failure why the probe failed, if it did
+ * @param nodes the observed nodes, or the previously known ones after a failure
  */
 record Observation(Optional<Instant> asOf, Optional<String> failure, List<NodeStatus> nodes) {
 

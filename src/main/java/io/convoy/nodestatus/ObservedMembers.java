@@ -5,7 +5,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.List;
 
-/** Tells which nodes a cluster had when it was last observed, without contacting it. */
+/** Provides the nodes that a cluster had when it was last observed, without contacting the cluster. */
 @ApplicationScoped
 public class ObservedMembers {
 
@@ -15,7 +15,7 @@ public class ObservedMembers {
         this.store = store;
     }
 
-    /** The addresses of the nodes that were running; none if the cluster was never observed. */
+    /** Returns the addresses of the nodes that were running, or an empty list if the cluster was never observed. */
     @Transactional
     public List<String> findAddresses(ClusterName cluster) {
         return store.findObservation(cluster).nodes().stream()

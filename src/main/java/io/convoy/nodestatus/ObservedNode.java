@@ -5,10 +5,11 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * One node as a probe saw it.
+ * The state of one node as reported by a probe.
  *
- * @param fullyAvailable up, normal, one schema with the others, and neither receiving nor sending a stream
- * @param reason why it is not fully available; empty where it is
+ * @param fullyAvailable whether the node is up and normal, agrees on the schema, and neither sends nor receives a
+ *     stream
+ * @param reason why the node is not fully available, or an empty string if it is
  */
 public record ObservedNode(
         String name,
@@ -20,6 +21,6 @@ public record ObservedNode(
         boolean fullyAvailable,
         String reason) {
 
-    /** What a node is busy with. */
+    /** A long-running operation on a node, such as a rebuild. */
     public record Operation(String kind, OptionalDouble progress, OptionalLong etaSeconds) {}
 }

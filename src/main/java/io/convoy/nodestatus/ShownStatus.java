@@ -9,10 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What was last told of one cluster, and who waits for something else. Times are those of the machine's counter. */
+/**
+ * The cached status of one cluster, together with the listeners that wait for it to change. All times are {@link
+ * System#nanoTime} values.
+ */
 final class ShownStatus {
 
-    /** Where nobody has asked the database for so long, it has to be asked. */
+    /** How long the cached status stays valid after the database last confirmed it. */
     private static final long CONFIRMED_FOR = Duration.ofSeconds(1).toNanos();
 
     private record Waiter(long since, long until, StatusListener listener) {
@@ -23,14 +26,17 @@ final class ShownStatus {
     }
 
     /**
-     * What was told.
+     * A status with the times at which it was read and cached.
      *
-     * @param readAt when the database was asked for it
-     * @param shownAt when it came here
+     * @param readAt when the database read started
+     * @param cachedAt when the status was stored in this entry
      */
     private record Told(ClusterStatus status, long readAt, long shownAt) {
 
-        /** A database that was restored counts its versions from an earlier one. */
+        /**
+         * Returns whether the candidate supersedes this status. A later read wins even with a lower version, because a
+         * restored database counts from an earlier version.
+         */
         boolean isReplacedBy(Told next) {
             return status.version() <= next.status().version() || next.readAt() - shownAt > 0;
         }
@@ -43,7 +49,7 @@ final class ShownStatus {
     private volatile long askedAt = System.nanoTime();
     private volatile String stamp = "";
 
-    /** Takes a status that was read, and tells it to those who wait for another one than they have. */
+    /** Caches a status that was read from the database, and passes it to the waiters that know another version. */
     void show(ClusterStatus status, long readAt) {
         ClusterStatus newest =
                 newest(new Told(status, readAt, System.nanoTime())).status();
@@ -51,7 +57,7 @@ final class ShownStatus {
         waiters.stream().filter(waiter -> waiter.isAnsweredBy(newest)).forEach(waiter -> answer(waiter, newest));
     }
 
-    /** Two may read at the same time, and come here in the other order. */
+    /** Keeps and returns the newer status, because concurrent reads can arrive out of order. */
     private synchronized Told newest(Told next) {
         Told before = told;
         Told newest = before == null || before.isReplacedBy(next) ? next : before;
@@ -59,17 +65,17 @@ final class ShownStatus {
         return newest;
     }
 
-    /** Nothing had changed at that time. */
+    /** Records that the database showed no change at the given time. */
     void confirm(long at) {
         confirmedAt = at;
     }
 
-    /** Something is about to be different. */
+    /** Marks the cached status as invalid until the database confirms it again. */
     void doubt() {
         doubtedAt = System.nanoTime();
     }
 
-    /** Empty where the database has to be asked. */
+    /** Returns the cached status, or empty if the database must be queried. */
     Optional<ClusterStatus> current() {
         ask();
         Told last = told;
@@ -80,9 +86,10 @@ final class ShownStatus {
     }
 
     /**
-     * Tells it the first status with another version than {@code since}, or the one that there is after {@code wait}.
+     * Calls the listener with the first status whose version differs from {@code knownVersion}, or with the current
+     * status when the timeout expires.
      *
-     * @return ends the waiting
+     * @return an action that cancels the wait
      */
     Runnable await(long since, Duration wait, StatusListener listener) {
         Waiter waiter = new Waiter(since, System.nanoTime() + wait.toNanos(), listener);
@@ -109,7 +116,7 @@ final class ShownStatus {
                 })));
     }
 
-    /** Tells those who have waited long enough what there is. */
+    /** Passes the current status to the waiters whose timeout has expired. */
     void answerLate() {
         long now = System.nanoTime();
         Told last = told;
@@ -120,7 +127,7 @@ final class ShownStatus {
         }
     }
 
-    /** Tells those who have waited long enough why nobody knows. */
+    /** Passes a failure to the waiters whose timeout has expired. */
     void failLate(Throwable why) {
         long now = System.nanoTime();
         List.copyOf(waiters).stream()
@@ -138,29 +145,32 @@ final class ShownStatus {
         return !waiters.isEmpty();
     }
 
-    /** Somebody wants to know; what Convoy reads again by itself is no question. */
+    /** Records that a caller requested the status. Convoy's own refreshes do not count as requests. */
     void ask() {
         askedAt = System.nanoTime();
     }
 
-    /** Whether nobody waits, nor has asked for so long. */
+    /** Returns whether the entry has no waiters and has not been requested for the given time. */
     boolean isForgotten(Duration length) {
         return !isAwaited() && System.nanoTime() - askedAt > length.toNanos();
     }
 
-    /** The cluster may have gone: whoever asks next has to look. Those who wait already are told what becomes of it. */
+    /**
+     * Drops the cached status, because the cluster may have been removed. An entry with waiters keeps it, so that they
+     * are notified of the outcome.
+     */
     void forget() {
         if (!isAwaited()) {
             told = null;
         }
     }
 
-    /** Whether there is anything to keep up to date, or anybody to tell. */
+    /** Returns whether there is a cached status to keep current or a waiter to notify. */
     boolean isOfUse() {
         return told != null || isAwaited();
     }
 
-    /** Whether it was told that all is well, and nobody has looked at the cluster for too long since. */
+    /** Returns whether the cached status claims full availability although its observation is no longer fresh. */
     boolean isOutdated(Predicate<ClusterStatus> fresh) {
         Told last = told;
         return last != null && last.status().fullyAvailable() && !fresh.test(last.status());
@@ -171,7 +181,7 @@ final class ShownStatus {
         return last == null || System.nanoTime() - last.readAt() > age.toNanos();
     }
 
-    /** Whether the database has said the same of this cluster before. */
+    /** Returns whether the database reported the same change token at the last refresh. */
     boolean hasStamp(String now) {
         return stamp.equals(now);
     }

@@ -18,22 +18,26 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * What this instance has told last of the clusters that are asked for, so that many who ask cost the database no more than one.
+ * Caches the status of requested clusters in this instance, so that many clients cost the database no more than one.
  *
  * <ol>
- *   <li>Whoever is told a status leaves it here.
- *   <li>Up to fifty times a second the database is asked, for all of these clusters at once, whether anything has changed.
- *   <li>What has changed is read again, and told to those who wait for it.
+ * <li>Every status that is read from the database is cached here.
+ * <li>Up to 50 times a second, one query checks all cached clusters for changes.
+ * <li>A changed status is read again and passed to the listeners that wait for it.
  * </ol>
  *
- * <p>A freeze that this instance begins is known here at once, one that another instance begins some hundredths of a second later.
+ * <p>A schema freeze takes effect here at once if this instance starts it, and within tens of milliseconds if another
+ * instance does.
  */
 @ApplicationScoped
 class StatusBoard {
 
     private static final Logger LOG = Logger.getLogger(StatusBoard.class);
 
-    /** The pause after a question is as many times as long as the answer took, but never so long that nobody is told. */
+    /**
+     * The pause after a poll, as a multiple of the query's duration. {@link #MAX_PAUSE_NANOS} caps it, so that waiters
+     * are still notified.
+     */
     private static final int PAUSE_AFTER_ANSWER = 10;
 
     private static final long LONGEST_PAUSE = Duration.ofMillis(500).toNanos();
@@ -61,7 +65,7 @@ class StatusBoard {
         Optional.ofNullable(shown.get(changed.cluster())).ifPresent(ShownStatus::doubt);
     }
 
-    /** The status of a cluster as the database has it; kept here. */
+    /** Reads a cluster's status from the database and caches it. */
     ClusterStatus tell(ClusterName cluster) {
         return read(cluster, asked(cluster));
     }
@@ -73,7 +77,10 @@ class StatusBoard {
         return status;
     }
 
-    /** In one go, so that nobody waits at a place that is being forgotten. */
+    /**
+     * Finds or creates a cluster's entry and records a request. This is atomic, so that no listener waits on an entry
+     * that is being evicted.
+     */
     private ShownStatus asked(ClusterName cluster) {
         return shown.compute(cluster, (name, before) -> {
             ShownStatus place = before == null ? new ShownStatus() : before;
@@ -82,19 +89,22 @@ class StatusBoard {
         });
     }
 
-    /** The same without asking the database; empty where only that can tell. */
+    /** Returns the cached status, or empty if the database must be queried. */
     Optional<ClusterStatus> current(ClusterName cluster) {
         return Optional.ofNullable(shown.get(cluster))
                 .flatMap(ShownStatus::current)
                 .filter(statuses::isFresh);
     }
 
-    /** The first status with another version than {@code since}, or the one that there is after {@code wait}. */
+    /**
+     * Returns the first status whose version differs from {@code knownVersion}, or the current status when the timeout
+     * expires.
+     */
     Uni<ClusterStatus> next(ClusterName cluster, long since, Duration wait) {
         return Uni.createFrom().deferred(() -> asked(cluster).next(since, wait));
     }
 
-    /** As {@link #next}; what is returned ends the waiting. */
+    /** Waits like {@link #awaitChange}, but with a callback. The returned action cancels the wait. */
     Runnable await(ClusterName cluster, long since, Duration wait, StatusListener listener) {
         return asked(cluster).await(since, wait, listener);
     }
@@ -108,19 +118,19 @@ class StatusBoard {
             forgetOfOtherInventory();
             Map<ClusterName, String> stamps = statuses.stamps(shown.keySet());
             long answered = System.nanoTime();
-            // One slow answer may be a pause of this very JVM.
+            // Use the shorter of the last two durations, because one slow query may only be a pause of this JVM.
             long usual = Math.min(answered - began, lastAnswerTook);
             lastAnswerTook = answered - began;
             notBefore = answered + Math.min(LONGEST_PAUSE, usual * PAUSE_AFTER_ANSWER);
             shown.forEach((cluster, status) -> review(cluster, status, stamps.getOrDefault(cluster, ""), began));
         } catch (RuntimeException e) {
-            // Whoever asks meanwhile asks the database, and is told of its trouble.
+            // The cache entries expire meanwhile, so new requests query the database themselves and see its error.
             LOG.debugf(e, "Convoy could not find out whether the status of clusters has changed; it tries again");
             shown.values().forEach(status -> status.failLate(e));
         }
     }
 
-    /** Clusters may have gone. */
+    /** Drops the cached statuses when the inventory changes, because clusters may have been removed. */
     private void forgetOfOtherInventory() {
         long version = inventory.version();
         if (version != ofInventory) {

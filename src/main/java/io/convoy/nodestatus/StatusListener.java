@@ -1,10 +1,10 @@
 package io.convoy.nodestatus;
 
-/** Somebody who waits for another status than they have. They are told once, and must not keep whoever tells them waiting. */
+/** A callback that waits for a cluster's status to change. It is called once and must not block the calling thread. */
 public interface StatusListener {
 
     void tell(ClusterStatus status);
 
-    /** Nobody can tell the status at present. */
+    /** Reports that the status cannot be determined at present. */
     void fail(Throwable why);
 }

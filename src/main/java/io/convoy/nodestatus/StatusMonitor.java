@@ -8,7 +8,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Starts a look at every cluster that is being moved or asked for; waits for none, so that a slow one delays no other. */
+/**
+ * Periodically starts a probe of every cluster that is being migrated or was recently requested. It waits for none, so
+ * that a slow cluster does not delay the others.
+ */
 @ApplicationScoped
 class StatusMonitor {
 

@@ -3,7 +3,7 @@ package io.convoy.nodestatus;
 import io.convoy.inventory.model.Cluster;
 import java.util.List;
 
-/** Looks at a live cluster, node by node; throws when nothing of it can be reached. */
+/** Reads the state of each node of a live cluster. A probe throws an exception if no node can be reached. */
 public interface StatusProbe {
 
     boolean probes(Cluster cluster);

@@ -22,11 +22,11 @@ class StatusRow {
     @Nullable
     Instant asOf;
 
-    /** The {@link Observation} as JSON. */
+    /** The {@link ClusterObservation} as JSON. */
     @Column
     String observation;
 
-    /** The fingerprint of what was shown under this version. */
+    /** The fingerprint of the status that was reported under this version. */
     @Column
     String shown;
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Observations and their versions in PostgreSQL. Every method joins the caller's transaction. */
+/** Stores cluster observations and their versions in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
 class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
 
@@ -31,8 +31,10 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
     }
 
     /**
-     * @param version 0 before anything has been shown
-     * @param shown the fingerprint of what was shown under that version
+     * The stored status of one cluster.
+     *
+     * @param version the status version, which is 0 before the first report
+     * @param fingerprint the fingerprint of the status that was reported under that version
      */
     record Stored(long version, Observation observation, String shown, Optional<Instant> askedAt) {}
 
@@ -51,7 +53,7 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
                 .collect(Collectors.toMap(row -> new ClusterName((String) row[0]), row -> (Long) row[1]));
     }
 
-    /** Unlike {@link #of}, this writes nothing. */
+    /** Returns the last observation. Unlike {@link #findOrCreate}, this never inserts a row. */
     Observation findObservation(ClusterName cluster) {
         return find("cluster", cluster.value())
                 .firstResultOptional()
@@ -69,12 +71,12 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
     }
 
     private Stored stored(StatusRow row) {
-        // Rows are written behind Hibernate's back: never keep one.
+        // Updates bypass Hibernate's session, so an attached row would become stale.
         getEntityManager().detach(row);
         return new Stored(row.version, observation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
     }
 
-    /** Keeps what was seen, unless somebody has seen something later. */
+    /** Stores an observation unless a later one is already stored. */
     void write(ClusterName cluster, Observation observation) {
         Instant asOf = observation.asOf().orElseThrow();
         update(
@@ -84,7 +86,7 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
                 cluster.value());
     }
 
-    /** Whether nobody else has moved the version since it was read. */
+    /** Increments the version, and returns false if another writer has changed it since it was read. */
     boolean moveVersion(ClusterName cluster, long from, String shown) {
         return update(
                         "version = ?1, shown = ?2 where cluster = ?3 and version = ?4",
@@ -99,7 +101,7 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
         update("askedAt = ?1 where cluster = ?2", now, cluster.value());
     }
 
-    /** Those that somebody has asked for, the one longest unseen first. */
+    /** Returns the clusters whose status was requested after the given time, least recently probed first. */
     List<ClusterName> askedSince(Instant then) {
         return list("askedAt > ?1 order by asOf nulls first", then).stream()
                 .map(row -> new ClusterName(row.cluster))
@@ -118,7 +120,7 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
         try {
             return json.readValue(text, Observation.class);
         } catch (JsonProcessingException e) {
-            // Written by another version of Convoy; the next look replaces it.
+            // Another version of Convoy wrote this row. The next probe replaces it.
             return Observation.NONE;
         }
     }

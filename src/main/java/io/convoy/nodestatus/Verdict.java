@@ -8,14 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What follows from an observation and a freeze: unknown, unreachable or stale never reads as allowed. */
+/**
+ * Combines an observation and the schema freeze into a cluster's availability and its permission for schema changes. An
+ * unknown, unreachable or stale cluster never allows schema changes.
+ */
 record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<NodeStatus> nodes) {
 
     private static final int MOST_NAMED = 3;
 
     /**
-     * @param freeze what the schema freeze says
-     * @param timeToLive how long the observation counts, and what those who are refused are told to wait
+     * Assesses an observation at the given time.
+     *
+     * @param freeze the permission according to the schema freeze
+     * @param timeToLive how long the observation is valid, which is also the retry delay for refused clients
      */
     static Verdict of(Observation observation, SchemaPermission freeze, Instant now, Duration timeToLive) {
         Optional<String> unknown = unknown(observation, now, timeToLive);
@@ -62,7 +67,7 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
         return missing.size() + " of " + counted + " nodes are not fully available: " + named + more;
     }
 
-    /** Two verdicts with the same fingerprint look the same to those who ask. */
+    /** Returns a digest that is equal for assessments that clients cannot distinguish, ignoring estimated times. */
     String fingerprint() {
         List<NodeStatus> steady = nodes.stream().map(NodeStatus::withoutNoise).toList();
         return Digest.of(new Verdict(fullyAvailable, schemaChanges, steady).toString())

@@ -3,7 +3,7 @@ package io.convoy.nodestatus;
 import io.convoy.base.ClusterName;
 import java.util.Set;
 
-/** Names the clusters that are looked at every few seconds whether or not anybody asks: those that are being moved. */
+/** Supplies the clusters that are probed every few seconds even without a request, namely those being migrated. */
 public interface Watched {
 
     Set<ClusterName> clusters();

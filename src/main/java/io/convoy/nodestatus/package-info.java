@@ -1,4 +1,7 @@
-/** What each node is doing now, how fresh that knowledge is, and whether schema changes are allowed. */
+/**
+ * Monitors the current state of each node, tracks how fresh that state is, and decides whether schema changes are
+ * allowed.
+ */
 @NullMarked
 package io.convoy.nodestatus;
 

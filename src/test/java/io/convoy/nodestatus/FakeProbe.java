@@ -28,7 +28,7 @@ public class FakeProbe implements StatusProbe {
     private final Map<ClusterName, CountDownLatch> silent = new ConcurrentHashMap<>();
     private final Set<ClusterName> unreachable = ConcurrentHashMap.newKeySet();
 
-    /** From now on the first node of {@code dc_new} rebuilds. */
+    /** Reports from now on that the first node of {@code dc_new} is rebuilding. */
     public void rebuilds(ClusterName cluster, double progress) {
         ObservedNode.Operation rebuild =
                 new ObservedNode.Operation("rebuild", OptionalDouble.of(progress), OptionalLong.of(90));
@@ -45,7 +45,7 @@ public class FakeProbe implements StatusProbe {
                         "it receives a stream"));
     }
 
-    /** From now on looks at the cluster do not end. */
+    /** Makes probes of the cluster hang until they are unblocked. */
     public void fallsSilent(ClusterName cluster) {
         silent.put(cluster, new CountDownLatch(1));
     }
