@@ -1,4 +1,7 @@
-/** Change plans: what will be done to one cluster, why, and how each step is undone; their form, digest, difference and approval. */
+/**
+ * Change plans, which list the steps that migrate one cluster with their reasons and undo steps. The subpackages model,
+ * serialise, compare and approve them.
+ */
 @NullMarked
 package io.convoy.plan;
 

@@ -3,7 +3,10 @@ package io.convoy.plan.form;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The words of a {@link PlanDocument} as HTML: everything is escaped, {@code `code`} and {@code *emphasis*} become elements. */
+/**
+ * Converts the text of a {@link PlanDocument} to HTML. All text is escaped, and Markdown code spans and emphasis become
+ * elements.
+ */
 public final class MarkedText {
 
     private static final Pattern MARK = Pattern.compile("`([^`]+)`|(?<![\\w*])\\*([^*\\s][^*]*)\\*(?![\\w*])");
@@ -26,7 +29,7 @@ public final class MarkedText {
         return html.append(escaped(words.substring(end))).toString();
     }
 
-    /** For text and for attributes. */
+    /** Escapes text for use in HTML content and attribute values. */
     public static String escaped(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A cluster before and after its move, as a Mermaid picture, and what is in it. */
+/**
+ * Renders a plan's overview as Markdown: a Mermaid diagram of the cluster before and after the migration, and a summary
+ * of its data.
+ */
 final class OverviewChapter {
 
     private OverviewChapter() {}
 
-    /** Paragraphs of Markdown. */
+    /** Returns the overview as Markdown paragraphs. */
     static List<String> of(Overview overview) {
         List<String> lines = new ArrayList<>(List.of("```mermaid", "flowchart LR"));
         lines.addAll(part("before", "Before", overview.before()));

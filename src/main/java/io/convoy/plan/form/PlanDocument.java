@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A change plan in the words of its reviewer, for whoever writes it down as a page. Results, notes and effects may hold {@code `code`}
- * and {@code *emphasis*}, and no other markup.
+ * The content of a change plan as shown to reviewers, independent of the output format. Results, notes and effects may
+ * contain Markdown code spans and emphasis, but no other markup.
  *
- * @param rollback the steps that a rollback takes back, in its order
- * @param felt what clients notice
- * @param beyond what the plan does not protect from
+ * @param rollback the steps that a rollback undoes, in rollback order
+ * @param clientImpacts the effects that clients notice
+ * @param residualRisks the risks that the plan does not protect against
  */
 public record PlanDocument(
         ChangePlan plan,
@@ -31,40 +31,41 @@ public record PlanDocument(
         List<String> felt,
         List<String> beyond) {
 
-    /** A phase of the plan. */
+    /** One phase of the plan, with its steps in groups. */
     public record Chapter(PlanPhases.Phase phase, List<Alike> groups) {
         public Chapter {
             groups = List.copyOf(groups);
         }
     }
 
-    /** Steps that follow one another, are of one kind, and are there for the same reason. */
+    /** A group of consecutive steps that have the same kind and the same reason. */
     public record Alike(List<StepText> steps) {
 
-        /** So many are read faster in full. */
+        /** The largest group whose steps are all shown in full. */
         private static final int FEW = 4;
 
         public Alike {
             steps = List.copyOf(steps);
         }
 
-        /** Those to be told in full; of many the first one only. */
+        /** Returns the steps to show in full: all steps of a small group, or the first step of a large one. */
         public List<StepText> whole() {
             return steps.size() <= FEW ? steps : steps.subList(0, 1);
         }
 
-        /** Those that need a line each. */
+        /** Returns the remaining steps, which are shown on one line each. */
         public List<StepText> folded() {
             return steps.subList(whole().size(), steps.size());
         }
     }
 
     /**
-     * One step.
+     * The description of one step.
      *
-     * @param result the state that it brings about
-     * @param command what somebody types who has to do it without Convoy; empty where nobody can
-     * @param undone the state that its undo brings about; empty where it has none, and {@code undoNote} says why
+     * @param result the state that the step establishes
+     * @param command the command that performs the step without Convoy, if there is one
+     * @param undoResult the state that the undo step establishes, or empty if there is no undo step, in which case
+     *     {@code undoNote} gives the reason
      */
     public record StepText(
             PlannedStep planned,
@@ -117,7 +118,7 @@ public record PlanDocument(
                 told(plan, StepDescriptions::findResidualRisk));
     }
 
-    /** How long the plan is expected to wait for people. */
+    /** Returns how long the plan is expected to wait for operators. */
     public Duration ofPeople() {
         return plan.expectedOfPeople();
     }

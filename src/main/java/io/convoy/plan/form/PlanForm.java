@@ -8,10 +8,10 @@ import io.convoy.base.Digest;
 import io.convoy.plan.model.ChangePlan;
 
 /**
- * The written form of a change plan: YAML, or JSON of the same tree.
+ * Writes and reads change plans as YAML or as equivalent JSON.
  *
- * <p>The YAML is canonical: equal plans have equal bytes, on every machine and at every time, and {@link #digest} is taken
- * over them. Reading a text back gives the plan that was written.
+ * <p>The YAML is canonical: equal plans produce equal bytes on every machine and at any time, and {@link #digestOf} is
+ * computed over those bytes. Parsing a written plan returns an equal plan.
  */
 public final class PlanForm {
 
@@ -28,22 +28,22 @@ public final class PlanForm {
         return written(PlanMapper.JSON, plan) + "\n";
     }
 
-    /** Throws {@link IllegalArgumentException} where the text is no change plan. */
+    /** Parses a plan from YAML, and throws {@link IllegalArgumentException} if the text is not a change plan. */
     public static ChangePlan fromYaml(String text) {
         return read(PlanMapper.YAML, text);
     }
 
-    /** Throws {@link IllegalArgumentException} where the text is no change plan. */
+    /** Parses a plan from JSON, and throws {@link IllegalArgumentException} if the text is not a change plan. */
     public static ChangePlan fromJson(String text) {
         return read(PlanMapper.JSON, text);
     }
 
-    /** What an approval names. */
+    /** Returns the digest of the plan's canonical YAML, which identifies the plan in an approval. */
     public static Digest digest(ChangePlan plan) {
         return Digest.of(yaml(plan));
     }
 
-    /** One part of a plan as a tree, for comparing field by field. */
+    /** Converts a part of a plan to a JSON tree, for field-by-field comparison. */
     public static JsonNode tree(Object part) {
         return PlanMapper.JSON.valueToTree(part);
     }

@@ -31,10 +31,13 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 
-/** How Jackson writes and reads plans; nobody but {@link PlanForm} uses it. */
+/** The Jackson mappers for change plans. Only {@link PlanSerializer} uses them. */
 final class PlanMapper {
 
-    /** A plan for a thousand nodes is some megabytes; the reader's own limit is three. */
+    /**
+     * The size limit for YAML input. A plan for a thousand nodes has several megabytes, and SnakeYAML's default limit
+     * is 3 MB.
+     */
     private static final int LARGEST_DOCUMENT = 64 * 1024 * 1024;
 
     static final ObjectMapper JSON = configured(JsonMapper.builder())
@@ -45,7 +48,7 @@ final class PlanMapper {
 
     private PlanMapper() {}
 
-    /** A step is a mapping whose first key, {@code step}, is its tag. */
+    /** A mix-in that writes a step as a mapping whose first key, {@code step}, holds its tag. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "step")
     private interface TaggedStep {}
 
@@ -56,7 +59,7 @@ final class PlanMapper {
                 .defaultPropertyInclusion(
                         JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
                 .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-                // Questions such as isBlocked() are answered by the plan; they are no part of the document.
+                // Predicates such as isBlocked() are derived from the plan and must not be serialised.
                 .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
@@ -76,7 +79,10 @@ final class PlanMapper {
                 .build();
     }
 
-    /** Quotes every text that would be read back as a number, such as {@code 1e3}; Jackson itself knows only the plain ones. */
+    /**
+     * Quotes every string that would be parsed back as a number, such as {@code 1e3}. Jackson itself recognises only
+     * plain numbers.
+     */
     private static final class Numbers extends StringQuotingChecker.Default {
 
         private static final long serialVersionUID = 1;
@@ -102,7 +108,7 @@ final class PlanMapper {
         module.addDeserializer(type, new WordReader<>(type, reader));
     }
 
-    /** Reads a value that is written as one word. */
+    /** Deserialises a value type that is written as a single string. */
     private static final class WordReader<T> extends StdDeserializer<T> {
 
         private final transient Function<String, T> reader;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A change plan as its reviewer reads it. */
+/** Renders a change plan as Markdown for reviewers. */
 public final class PlanMarkdown {
 
     private final ChangePlan plan;
@@ -26,7 +26,7 @@ public final class PlanMarkdown {
         this.phases = document.phases();
     }
 
-    /** GitHub-flavoured Markdown with a Mermaid picture; the same plan gives the same bytes. */
+    /** Returns GitHub-flavoured Markdown with Mermaid diagrams. The same plan always produces the same bytes. */
     public static String of(ChangePlan plan) {
         PlanMarkdown markdown = new PlanMarkdown(plan);
         markdown.head();

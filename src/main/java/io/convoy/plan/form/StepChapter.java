@@ -7,12 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The steps of one phase for a reviewer. Of many alike the first is told whole, and each of the others on one line. */
+/**
+ * Renders the steps of one plan phase as Markdown. In a large group of similar steps, the first is shown in full and
+ * each of the others on one line.
+ */
 final class StepChapter {
 
     private StepChapter() {}
 
-    /** Paragraphs of Markdown. */
+    /** Returns the steps as Markdown paragraphs. */
     static List<String> of(List<Alike> groups) {
         List<String> paragraphs = new ArrayList<>();
         String whyBefore = "";

@@ -1,4 +1,4 @@
-/** Plans as people and files have them. Its door is {@link PlanForm}. */
+/** Serialises change plans and renders them for reviewers. The entry point is {@link PlanSerializer}. */
 @NullMarked
 package io.convoy.plan.form;
 

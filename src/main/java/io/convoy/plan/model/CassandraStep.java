@@ -8,29 +8,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Steps that move an Apache Cassandra cluster. */
+/** The steps that migrate an Apache Cassandra cluster. */
 public sealed interface CassandraStep extends Step {
 
-    /** Nothing about the live cluster stands in the way of bringing {@code target} in beside {@code source}. */
+    /**
+     * Checks that nothing in the live cluster prevents adding the datacenter {@code target} alongside {@code source}.
+     */
     record Preflight(String source, String target) implements CassandraStep {}
 
-    /** A superuser of Convoy's own exists, so that nobody depends on the role {@code cassandra}, which reads at QUORUM. */
+    /**
+     * Ensures that Convoy has its own superuser, so that it does not depend on the role {@code cassandra}, whose logins
+     * read at QUORUM.
+     */
     record EnsureSuperuser(String role, SecretReference password) implements CassandraStep {}
 
-    /** The role does not exist. */
+    /** Drops the given role if it exists. */
     record DropSuperuser(String role) implements CassandraStep {}
 
-    /** The keyspace is replicated exactly so, and every node agrees on the schema. */
+    /** Sets a keyspace's replication and waits until all nodes agree on the schema. */
     record SetReplication(String keyspace, Replication replication) implements CassandraStep {}
 
-    /** The replicas of this keyspace agree with each other (a full repair has ended well on every node of the datacenters). */
+    /** Runs a full repair of a keyspace on every node of the given datacenters, so that its replicas agree. */
     record RepairKeyspace(String keyspace, List<String> datacenters) implements CassandraStep {
         public RepairKeyspace {
             datacenters = List.copyOf(datacenters);
         }
     }
 
-    /** Every node of the datacenter is up, normal, in its rack, and shares one schema version with all others. */
+    /**
+     * Waits until every node of the datacenter is up, normal and in its planned rack, and all nodes agree on the
+     * schema.
+     */
     record JoinDatacenter(String datacenter, Map<String, Integer> nodesPerRack) implements CassandraStep {
         public JoinDatacenter {
             nodesPerRack = Collections.unmodifiableMap(new TreeMap<>(nodesPerRack));
@@ -38,11 +46,13 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * No node of the datacenter differs from the source in a setting that loses data, opens access or breaks clients.
+     * Checks that no node of the datacenter differs from the source in a setting that could lose data, weaken security
+     * or break clients.
      *
-     * @param planned values that the plan has decided, instead of the source's
-     * @param chosen the inventory's {@code target.settings}, on top of both
-     * @param beforeRoles whether system_auth is still to be copied; a node that asks for a login is then left to a later step
+     * @param planned the values that the plan sets instead of the source's
+     * @param chosen the inventory's {@code target.settings}, which override both
+     * @param beforeRoles whether {@code system_auth} has yet to be copied, in which case a node that requires a login
+     *     is checked by a later step
      */
     record VerifySettings(
             String datacenter,
@@ -57,7 +67,10 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** With so many replicas, no node of the datacenter owns much more than its racks make necessary; or a person accepts it. */
+    /**
+     * Checks that, at the given replication factor, no node of the datacenter owns much more data than its rack layout
+     * requires. An operator can accept an imbalance.
+     */
     record CheckOwnership(String datacenter, int replicas) implements CassandraStep {
         @Override
         public boolean takesAnswer() {
@@ -65,13 +78,16 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** Every role that is limited to certain datacenters and may use {@code source} may also use {@code datacenter}. */
+    /**
+     * Grants access to {@code datacenter} to every role that is restricted to certain datacenters and may use {@code
+     * source}.
+     */
     record ExtendRoles(String source, String datacenter) implements CassandraStep {}
 
-    /** No role that may use {@code source} is given access to {@code datacenter} by name. */
+    /** Removes {@code datacenter} from the datacenter list of every role that may use {@code source}. */
     record RestrictRoles(String source, String datacenter) implements CassandraStep {}
 
-    /** Every node of the ring has a seed that is still a member; or a person accepts that some have none. */
+    /** Checks that every node has a seed that is still in the ring. An operator can accept nodes without one. */
     record CheckSeeds() implements CassandraStep {
         @Override
         public boolean takesAnswer() {
@@ -79,12 +95,12 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** No node of the datacenter is in the ring; none of them has left data behind that a quorum needs. */
+    /** Removes all nodes of the datacenter from the ring, without discarding data that a quorum needs. */
     record LeaveDatacenter(String datacenter) implements CassandraStep {}
 
     /**
-     * No data file of these keyspaces is damaged on any node of the datacenter. Cassandra copies whole files as they are, damage
-     * included.
+     * Checks the data files of these keyspaces for corruption on every node of the datacenter. Cassandra streams whole
+     * files unchanged, including any corruption.
      */
     record CheckFiles(String datacenter, List<String> keyspaces) implements CassandraStep {
         public CheckFiles {
@@ -92,22 +108,25 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** No table can be dropped or truncated anywhere in the cluster, and nobody holds a permit to do so. */
+    /**
+     * Starts a schema freeze: no table can be dropped or truncated anywhere in the cluster, and no permit to do so is
+     * open.
+     */
     record FreezeSchema(List<String> datacenters) implements CassandraStep {
         public FreezeSchema {
             datacenters = List.copyOf(datacenters);
         }
     }
 
-    /** The freeze of this run is over, and every node has its own settings again. */
+    /** Ends this run's schema freeze and restores each node's original settings. */
     record ReleaseSchema() implements CassandraStep {}
 
     /**
-     * Every node of the datacenter holds every range that it owns, each read from such source replicas that whatever a quorum
-     * of the source had before, a quorum read in the target finds.
+     * Streams to every node of the datacenter all ranges that it owns. Source replicas are chosen so that a quorum read
+     * in the target finds everything that a quorum of the source held.
      *
      * @param concurrency how many nodes rebuild at the same time
-     * @param bytesPerSecond that each node of the source sends at most meanwhile; as much as it is set to where this is empty
+     * @param bytesPerSecond the maximum send rate of each source node, or empty to keep the node's configured limit
      */
     record RebuildDatacenter(
             String datacenter, String source, List<String> keyspaces, int concurrency, Optional<Long> bytesPerSecond)
@@ -116,15 +135,15 @@ public sealed interface CassandraStep extends Step {
             keyspaces = List.copyOf(keyspaces);
         }
 
-        /** As fast as the source's nodes are set to. */
+        /** Creates a step that keeps the source nodes' configured streaming limits. */
         public RebuildDatacenter(String datacenter, String source, List<String> keyspaces, int concurrency) {
             this(datacenter, source, keyspaces, concurrency, Optional.empty());
         }
     }
 
     /**
-     * The replicas of the keyspace's materialized views agree with each other. A view and its table lie on different nodes, and are
-     * copied one after the other: a row that changes in between may leave its old entry in the view's copy.
+     * Repairs the keyspace's materialized views. A view and its base table are on different nodes and are streamed at
+     * different times, so a row that changes in between can leave a stale entry in the view's copy.
      */
     record RepairViews(String keyspace, List<String> datacenters) implements CassandraStep {
         public RepairViews {
@@ -133,13 +152,14 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * Both datacenters hold the same data: compared range by range, without streaming any. A person may accept that rows which
-     * never rest are not compared.
+     * Verifies that both datacenters hold the same data, comparing range by range without streaming. An operator can
+     * accept that constantly changing rows are not compared.
      *
-     * @param percent how much of a keyspace is compared, where that is not all
-     * @param again whether only those ranges are compared of which a replica may have missed a write since the last comparison
-     * @param standstill whether clients are down meanwhile; counters and views, which no transaction reads, are then left to a later
+     * @param percent the percentage to compare, for each keyspace that is only sampled
+     * @param again whether to compare only the ranges in which a replica may have missed a write since the last
      *     comparison
+     * @param standstill whether clients are stopped meanwhile; counters and views, which no transaction reads, are then
+     *     left to a later comparison
      */
     record VerifyDatacenter(
             String datacenter,
@@ -154,7 +174,7 @@ public sealed interface CassandraStep extends Step {
             percent = percent.map(TreeMap::new).map(Collections::unmodifiableMap);
         }
 
-        /** A comparison while clients work. */
+        /** Creates a comparison that runs while clients are active. */
         public VerifyDatacenter(
                 String datacenter,
                 String source,
@@ -164,7 +184,7 @@ public sealed interface CassandraStep extends Step {
             this(datacenter, source, keyspaces, percent, again, Optional.empty());
         }
 
-        /** Everything is compared. */
+        /** Creates a comparison of all data. */
         public VerifyDatacenter(String datacenter, String source, List<String> keyspaces) {
             this(datacenter, source, keyspaces, Optional.empty(), Optional.empty());
         }
@@ -176,39 +196,43 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * No client sends requests to the datacenter, whose next keyspaces have no data yet.
+     * Checks that no client sends requests to the new datacenter, which has no data yet for the keyspaces that are
+     * added next.
      *
-     * @param followsLoginRepair whether its nodes have refused all logins until now, so that drivers have yet to try them again
-     * @param followsComparison whether Convoy may have read rows through its nodes
+     * @param followsLoginRepair whether its nodes have refused all logins until now, so that drivers have yet to retry
+     *     them
+     * @param followsComparison whether Convoy itself may have read rows through its nodes
      */
     record CheckEmptyDatacenter(String datacenter, boolean followsLoginRepair, boolean followsComparison)
             implements CassandraStep {}
 
     /**
-     * For the time {@code apart}, no client was seen connected to the datacenter's nodes and none of their request counters moved.
+     * Verifies that, for the duration {@code apart}, no client is connected to the datacenter's nodes and their request
+     * counters do not change.
      *
-     * @param allowsIdlePools whether a driver that connects to all nodes may stay connected if it sends no request
+     * @param allowsIdlePools whether a driver that connects to all nodes may stay connected as long as it sends no
+     *     request
      */
     record ProveNoClients(String datacenter, Duration apart, Optional<Boolean> allowsIdlePools)
             implements CassandraStep {
 
-        /** No connection is allowed. */
+        /** Creates a step that allows no connections at all. */
         public ProveNoClients(String datacenter, Duration apart) {
             this(datacenter, apart, Optional.empty());
         }
     }
 
     /**
-     * No client works at a consistency level that counts the replicas of several datacenters.
+     * Checks that no client uses a consistency level that counts replicas in several datacenters.
      *
-     * @param datacenter the clients' own
-     * @param allAtOnce whether all clients move together; where not, none may use lightweight transactions
+     * @param datacenter the clients' local datacenter
+     * @param allAtOnce whether all clients switch together; otherwise none may use lightweight transactions
      */
     record CheckConsistency(String datacenter, boolean allAtOnce) implements CassandraStep {}
 
     /**
-     * No lightweight transaction of these keyspaces is left half done: other datacenters would not know of it. Clients must have
-     * stopped.
+     * Completes all unfinished lightweight transactions in these keyspaces, which other datacenters would not know
+     * about. Clients must be stopped first.
      */
     record FinishTransactions(List<String> datacenters, List<String> keyspaces) implements CassandraStep {
         public FinishTransactions {
@@ -217,19 +241,21 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** Reaper, a tool that repairs the cluster by a schedule, rests, and none of its repairs is under way. */
+    /**
+     * Pauses the schedules of Cassandra Reaper, the repair scheduler, and waits until none of its repairs is running.
+     */
     record PauseRepairs() implements CassandraStep {}
 
-    /** Reaper works again as before, and finds the cluster by the nodes of this datacenter. */
+    /** Resumes Cassandra Reaper's schedules and points it at the nodes of this datacenter. */
     record ResumeRepairs(String datacenter) implements CassandraStep {}
 
-    /** No node of the datacenter keeps a write that a node of another one has missed. */
+    /** Waits until no node of the datacenter holds hints for a node in another datacenter. */
     record DeliverHints(String datacenter) implements CassandraStep {}
 
     /**
-     * The node has left the ring: decommissioned where it is up, removed where it is down.
+     * Takes a node out of the ring, by decommissioning it if it is up or removing it if it is down.
      *
-     * @param force leave even where that brings a keyspace below its replication factor
+     * @param force whether the node leaves even if a keyspace then has fewer nodes than its replication factor
      */
     record DecommissionNode(String address, String datacenter, boolean force) implements CassandraStep {
         @Override
@@ -238,6 +264,9 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** No node of the datacenter remembers ranges of an earlier rebuild, which a later one would skip. */
+    /**
+     * Clears the record of already streamed ranges on every node of the datacenter, because a later rebuild would skip
+     * those ranges.
+     */
     record ForgetRebuild(String datacenter) implements CassandraStep {}
 }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How one cluster will be moved: an immutable document. It holds no time and no revision, so that the same input gives the
- * same bytes.
+ * The immutable plan for migrating one cluster. It contains no timestamp or revision, so that the same input produces
+ * the same bytes.
  *
- * @param summary what happens, in a few sentences
- * @param findings what the planner saw on the cluster
- * @param facts what the plan relies on; when they change, the plan is stale
- * @param steps in the order in which they are taken; the rollback takes their undos in reverse order
- * @param overview the cluster before and after; absent where nobody has drawn it
+ * @param summary a few sentences that describe the migration
+ * @param findings the results of the planner's checks
+ * @param facts the values that the plan relies on; the plan is stale when they change
+ * @param steps the steps in execution order; a rollback runs their undo steps in reverse
+ * @param overview the cluster before and after the migration, if the planner provides it
  */
 public record ChangePlan(
         String fleet,
@@ -48,31 +48,31 @@ public record ChangePlan(
         }
     }
 
-    /** The same plan with a picture of its cluster. */
+    /** Returns a copy with the given overview. */
     public ChangePlan with(Overview drawn) {
         return new ChangePlan(fleet, cluster, strategy, summary, findings, facts, steps, Optional.of(drawn));
     }
 
-    /** The same plan with further findings, behind the others. */
+    /** Returns a copy with additional findings appended. */
     public ChangePlan with(List<Finding> further) {
         List<Finding> all = new ArrayList<>(findings);
         all.addAll(further);
         return new ChangePlan(fleet, cluster, strategy, summary, all, facts, steps, overview);
     }
 
-    /** The same plan with further facts, behind the others. */
+    /** Returns a copy with additional facts appended. */
     public ChangePlan withFacts(List<Fact> further) {
         List<Fact> all = new ArrayList<>(facts);
         all.addAll(further);
         return new ChangePlan(fleet, cluster, strategy, summary, findings, all, steps, overview);
     }
 
-    /** The sum of the steps' expected durations. */
+    /** Returns the sum of the steps' expected durations. */
     public Duration expected() {
         return steps.stream().map(PlannedStep::expected).reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The part of it in which the plan waits for people. */
+    /** Returns the part of the expected duration that is spent waiting for operators. */
     public Duration expectedOfPeople() {
         return steps.stream()
                 .filter(step -> step.apply().asksPerson())
@@ -80,7 +80,7 @@ public record ChangePlan(
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The step after which there is no way back, if the plan has one. */
+    /** Returns the step after which no rollback is possible, if the plan has one. */
     public Optional<StepId> pointOfNoReturn() {
         return steps.stream()
                 .filter(step -> step.apply() instanceof GeneralStep.PointOfNoReturn)

@@ -1,21 +1,21 @@
 package io.convoy.plan.model;
 
 /**
- * One thing about the cluster that a plan relies on.
+ * A property of the cluster that a plan relies on.
  *
- * @param name for example {@code keyspace.orders.replication}
- * @param value in words that people can compare
- * @param weight what it means for an approved plan when the value is another one now
+ * @param name the property's name, for example {@code keyspace.orders.replication}
+ * @param value the value as human-readable text
+ * @param weight the consequence for an approved plan if the value changes
  */
 public record Fact(String name, String value, Weight weight) {
 
-    /** How much a plan depends on a fact. */
+    /** The consequence for a plan when a fact changes. */
     public enum Weight {
-        /** The plan is as safe as before. */
+        /** The plan remains as safe as before. */
         INFORMATIVE,
-        /** The same steps still lead there, but the reviewer has seen other numbers: approve again. */
+        /** The steps are still correct, but the reviewer saw other values and must approve again. */
         REVIEW,
-        /** The steps are no longer right: plan again. */
+        /** The steps are no longer correct, so a new plan is required. */
         BINDING
     }
 }

@@ -1,21 +1,21 @@
 package io.convoy.plan.model;
 
 /**
- * Something that a reviewer must know of the cluster as it is.
+ * A result of the planner's checks that a reviewer must know.
  *
- * @param subject what it is about, for example {@code node 127.1.1.2} or {@code keyspace orders}
- * @param message what is so
- * @param remedy what to do about it
+ * @param subject what the finding is about, for example {@code node 127.1.1.2} or {@code keyspace orders}
+ * @param message the condition that was found
+ * @param remedy the recommended action
  */
 public record Finding(Severity severity, String subject, String message, String remedy) {
 
-    /** Whether a plan may go on with it. */
+    /** The effect of a finding on the plan's approval. */
     public enum Severity {
-        /** Worth knowing. */
+        /** The finding is for information only. */
         NOTE,
-        /** The plan deals with it, or the reviewer accepts it by approving. */
+        /** The plan handles the condition, or the reviewer accepts it by approving. */
         WARNING,
-        /** The plan cannot be approved, nor a run go on, while it is so. */
+        /** The condition prevents the plan's approval and stops a run. */
         BLOCKER
     }
 }

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Steps that any kind of cluster may need. */
+/** The steps that apply to any kind of cluster. */
 public sealed interface GeneralStep extends Step {
 
-    /** A person has answered this question with yes ({@code POST /runs/{id}/steps/{stepId}/confirmation}). */
+    /** Waits until an operator answers the question with yes ({@code POST /runs/{id}/steps/{stepId}/confirmation}). */
     record Gate(String question) implements GeneralStep {
         @Override
         public boolean asksPerson() {
@@ -20,14 +20,14 @@ public sealed interface GeneralStep extends Step {
     }
 
     /**
-     * The customer's own automation has been asked and has agreed: a signed POST to the URL (which may hold a token, hence a
-     * reference) was answered with a 2xx other than "not yet".
+     * Calls the user's own automation with a signed POST, and waits for a 2xx response other than "not yet".
      *
-     * @param secret of the keys that sign; the server's own where empty
+     * @param url a reference to the URL, which is secret because it may contain a token
+     * @param secret a reference to the signing keys, or empty to use the server's own
      */
     record Webhook(SecretReference url, Optional<SecretReference> secret, String purpose) implements GeneralStep {}
 
-    /** Somebody has confirmed that from here on there is no way back but forward. */
+    /** Waits until an operator confirms that the run can no longer be rolled back after this step. */
     record PointOfNoReturn(String statement) implements GeneralStep {
         @Override
         public boolean asksPerson() {
@@ -36,9 +36,9 @@ public sealed interface GeneralStep extends Step {
     }
 
     /**
-     * These nodes' processes run, made by the provisioner with the software's own {@code settings}.
+     * Has the provisioner create and start these nodes, with {@code settings} in the software's own configuration keys.
      *
-     * @param nodeSettings further settings of single nodes, by node name; they replace the common ones
+     * @param nodeSettings additional settings by node name, which override the common ones
      */
     record ProvisionNodes(
             String datacenter,
@@ -58,7 +58,7 @@ public sealed interface GeneralStep extends Step {
             });
         }
 
-        /** Nodes that all get the same settings. */
+        /** Creates a step in which all nodes get the same settings. */
         public ProvisionNodes(
                 String datacenter,
                 String software,
@@ -68,7 +68,7 @@ public sealed interface GeneralStep extends Step {
             this(datacenter, software, version, nodes, settings, Optional.empty());
         }
 
-        /** The common settings, overlaid with the node's own. */
+        /** Returns the common settings, overridden by the node's own. */
         public Map<String, String> settingsOf(PlannedNode node) {
             Map<String, String> merged = new TreeMap<>(settings);
             nodeSettings.map(byNode -> byNode.get(node.name())).ifPresent(merged::putAll);
@@ -77,9 +77,9 @@ public sealed interface GeneralStep extends Step {
     }
 
     /**
-     * These nodes' processes are gone, with their data.
+     * Has the provisioner stop these nodes and delete them with their data.
      *
-     * @param ports on which the nodes listen, by name; where absent, the inventory's endpoints tell them
+     * @param ports the ports on which the nodes listen, by name, or empty to derive them from the inventory's endpoints
      */
     record RetireNodes(
             String datacenter,
@@ -93,17 +93,17 @@ public sealed interface GeneralStep extends Step {
             ports = ports.filter(named -> !named.isEmpty()).map(GeneralStep::sorted);
         }
 
-        /** Nodes whose ports the inventory tells. */
+        /** Creates a step that derives the nodes' ports from the inventory. */
         public RetireNodes(String datacenter, String software, String version, List<PlannedNode> nodes) {
             this(datacenter, software, version, nodes, Optional.empty());
         }
     }
 
-    /** A plan's digest depends on the order of keys. */
+    /** Returns a copy sorted by key, because a plan's digest depends on the order of keys. */
     private static <V> Map<String, V> sorted(Map<String, V> values) {
         return Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    /** Nothing but so much time: it stands for the work on a cluster that does not exist. */
+    /** Waits for the given duration and changes nothing. It stands in for work on a simulated cluster. */
     record Pretend(String work, Duration lasting) implements GeneralStep {}
 }

@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Steps that move an Apache Kafka cluster. */
+/** The steps that migrate an Apache Kafka cluster. */
 public sealed interface KafkaStep extends Step {
 
-    /** Every partition can be moved from these brokers to others as it is: led, in sync, and in nobody's hands. */
+    /**
+     * Checks that every partition on these brokers can be moved: it has a leader, is in sync and is not being
+     * reassigned.
+     */
     record CheckPartitions(List<Integer> source) implements KafkaStep {
         public CheckPartitions {
             source = List.copyOf(source);
@@ -18,9 +21,11 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Every one of these brokers is registered and alive, in its rack, and its effective settings match those of the old brokers.
+     * Waits until each of these brokers is registered, alive and in its rack, and checks that its effective settings
+     * match those of the old brokers.
      *
-     * @param settings the values that the plan orders instead of the old brokers'; absent in plans of earlier releases
+     * @param settings the values that the plan sets instead of the old brokers' values; absent in plans of earlier
+     *     releases
      */
     record JoinBrokers(String datacenter, List<PlannedBroker> brokers, Optional<Map<String, String>> settings)
             implements KafkaStep {
@@ -32,9 +37,9 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * None of these brokers is registered; none of them held a replica when it left.
+     * Ensures that none of these brokers is registered, and that none held a replica when it left.
      *
-     * @param zookeeper true where the registration is in ZooKeeper and ends by itself when a broker stops
+     * @param zookeeper true if the registration is in ZooKeeper and disappears by itself when a broker stops
      */
     record LeaveBrokers(String datacenter, List<PlannedBroker> brokers, Optional<Boolean> zookeeper)
             implements KafkaStep {
@@ -45,14 +50,14 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Every replica of every partition, internal topics too, is on the destination's brokers and none on the source's, and all
-     * of them are in sync.
+     * Moves every replica of every partition, including internal topics, from the source brokers to the destination
+     * brokers, and waits until all are in sync.
      *
-     * @param crossesOnce whether one replica of each partition crosses the link and the others copy from it, instead of every
-     *     replica crossing it
-     * @param batch how many partitions a broker sends, and receives, at a time, at most
-     * @param throttleBytesPerSecond what each broker sends, and receives, of the copies over the link, at most; no limit where
-     *     it is absent
+     * @param crossesOnce whether only one replica of each partition is copied between the datacenters and the others
+     *     copy from it
+     * @param batch the maximum number of partitions that a broker sends, and receives, at a time
+     * @param throttleBytesPerSecond the maximum rate at which each broker sends, and receives, copies between the
+     *     datacenters, or empty for no limit
      */
     record MovePartitions(
             List<Integer> source,
@@ -68,10 +73,10 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * The offsets of topics and groups, and the in-sync replicas, are recorded in the evidence.
+     * Records the offsets of topics and groups, and the in-sync replicas, in the evidence.
      *
-     * @param datacenters the clusters to read in a move between two; empty for a shared cluster
-     * @param baseline true before the move; false for a later reading, which is compared with the baseline
+     * @param datacenters the clusters to read in a migration between two clusters; empty for a shared cluster
+     * @param baseline true before the migration; false for a later measurement, which is compared with the baseline
      */
     record MeasureOffsets(List<String> datacenters, boolean baseline) implements KafkaStep {
         public MeasureOffsets {
@@ -80,14 +85,14 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * The brokers of the cluster tell requests by client id, for which a quota stands that binds nobody but Convoy, and that it
-     * never reaches; or they do so for Convoy's sake no longer.
+     * Makes the brokers report requests per client id, or reverts that if {@code named} is false. Brokers do so only if
+     * a client quota exists, so Convoy sets one for its own client id that it never reaches.
      */
     record NameClients(boolean named) implements KafkaStep {}
 
     /**
-     * No client was seen at these brokers, and for {@code quiet} none was seen that has been running since the step began. Or an
-     * operator has waived or confirmed the remaining clients.
+     * Waits until no client is seen at these brokers and, for the duration {@code quiet}, no client is active that has
+     * been running since the step began. An operator can waive or confirm the remaining clients.
      */
     record LeaveClients(String datacenter, List<PlannedBroker> brokers, Duration quiet) implements KafkaStep {
         public LeaveClients {
@@ -101,10 +106,12 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Each of these ZooKeeper servers observes the ensemble of {@code voters} and has seen all that is in it.
+     * Waits until each of these ZooKeeper servers is an observer of the ensemble of {@code voters} and has caught up
+     * with it.
      *
-     * @param voters {@code host:port} of its servers
-     * @param settings what the servers were ordered with, in the keys of {@code zoo.cfg}; empty in plans of earlier releases
+     * @param voters the {@code host:port} endpoints of the ensemble's servers
+     * @param settings the {@code zoo.cfg} settings with which the servers were ordered; empty in plans of earlier
+     *     releases
      */
     record JoinObservers(
             String datacenter, List<PlannedServer> servers, List<String> voters, Optional<Map<String, String>> settings)
@@ -117,14 +124,15 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * These ZooKeeper servers, observers until now, are an ensemble of their own with all that they have seen, and the cluster's
-     * brokers are at home there.
+     * Turns these ZooKeeper observers into a separate ensemble that keeps their data, and connects the cluster's
+     * brokers to it.
      *
-     * @param version of ZooKeeper
-     * @param servers the first one stops last and is in the first quorum, so that nothing that it has seen is missed
-     * @param settings of the servers from then on, in the keys of {@code zoo.cfg}
+     * @param version the ZooKeeper version
+     * @param servers the new ensemble's servers; the first stops last and is in the first quorum, so that none of its
+     *     transactions is lost
+     * @param settings the servers' new {@code zoo.cfg} settings
      * @param connect the brokers' {@code zookeeper.connect}
-     * @param brokers all brokers of the cluster
+     * @param brokers the ids of all brokers of the cluster
      */
     record ForkMetadata(
             String datacenter,
@@ -147,11 +155,11 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * These ZooKeeper servers hold nothing but this cluster's metadata. Nothing is deleted before it is proven that the other
-     * ensemble, from which they came, does not hear of it.
+     * Deletes everything except this cluster's metadata from these ZooKeeper servers. Nothing is deleted until it is
+     * proven that changes no longer reach the ensemble from which they were forked.
      *
-     * @param others {@code host:port} of the servers of the other ensemble
-     * @param chroot the cluster's path; {@code /} when it has none
+     * @param others the {@code host:port} endpoints of the original ensemble
+     * @param chroot the cluster's path, or {@code /} if it has none
      */
     record CleanMetadata(List<PlannedServer> servers, List<String> others, String chroot) implements KafkaStep {
         public CleanMetadata {
@@ -166,13 +174,13 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Who votes in the ZooKeeper ensemble that keeps the cluster's metadata is {@code servers}, observers until now, and who voted
-     * before has no vote any more.
+     * Promotes the observers in {@code servers} to voters of the cluster's ZooKeeper ensemble, and removes the previous
+     * voters.
      *
-     * @param settings the lines of {@code servers} as those who vote, in the keys of {@code zoo.cfg}
-     * @param leaving all that voted when this was planned
+     * @param settings the {@code zoo.cfg} lines that define {@code servers} as voters
+     * @param leaving the voters at the time of planning
      * @param connect the brokers' {@code zookeeper.connect}
-     * @param brokers all brokers of the cluster
+     * @param brokers the ids of all brokers of the cluster
      */
     record PromoteMetadata(
             List<PlannedServer> servers,
@@ -194,7 +202,10 @@ public sealed interface KafkaStep extends Step {
         }
     }
 
-    /** None of {@code leaving} answers any more, and nobody but {@code servers} follows the leader of their ensemble. */
+    /**
+     * Waits until no ZooKeeper server in {@code leaving} responds and only {@code servers} follow the ensemble's
+     * leader.
+     */
     record LeaveServers(List<PlannedServer> servers, List<PlannedServer> leaving) implements KafkaStep {
         public LeaveServers {
             servers = List.copyOf(servers);
@@ -202,7 +213,7 @@ public sealed interface KafkaStep extends Step {
         }
     }
 
-    /** The voters of the KRaft quorum can be changed while it runs ({@code kraft.version} 1). */
+    /** Upgrades the KRaft quorum to {@code kraft.version} 1, so that its voters can be changed while it runs. */
     record UpgradeQuorum() implements KafkaStep {
         @Override
         public boolean interruptible() {
@@ -211,9 +222,10 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * The KRaft controllers that vote are these nodes and no others.
+     * Makes exactly these nodes the voters of the KRaft quorum.
      *
-     * @param apart those that come and are no brokers: the cluster does not tell where they are
+     * @param apart the new dedicated controllers, whose addresses the cluster does not report because they are not
+     *     brokers
      */
     record MoveControllers(List<Integer> voters, Optional<List<PlannedNode>> apart) implements KafkaStep {
         public MoveControllers {
@@ -221,7 +233,7 @@ public sealed interface KafkaStep extends Step {
             apart = apart.map(List::copyOf);
         }
 
-        /** Of controllers that are brokers. */
+        /** Creates a step for controllers that are also brokers. */
         public MoveControllers(List<Integer> voters) {
             this(voters, Optional.empty());
         }

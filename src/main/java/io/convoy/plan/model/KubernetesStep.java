@@ -7,18 +7,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Steps that move a K8ssandra cluster from one Kubernetes cluster to another. The old one is that of the inventory's {@code access},
- * the new one that of its target's.
+ * The steps that migrate a K8ssandra cluster between two Kubernetes clusters. The old one is given by the inventory's
+ * {@code access}, and the new one by the target's {@code access}.
  */
 public sealed interface KubernetesStep extends Step {
 
-    /** Both Kubernetes clusters answer, let Convoy do what the plan needs, and nothing on them stands in its way. */
+    /**
+     * Checks that both Kubernetes clusters respond, grant the permissions that the plan needs, and have no blocking
+     * findings.
+     */
     record CheckKubernetes() implements KubernetesStep {}
 
     /**
-     * Whether the volumes of these CassandraDatacenters of the old cluster survive the deletion of the resources.
+     * Sets whether the volumes of these CassandraDatacenters in the old cluster survive the deletion of the resources.
      *
-     * @param datacenters names of the resources
+     * @param datacenters the names of the resources
+     * @param kept true to protect the volumes, false to remove the protection
      */
     record KeepVolumes(List<String> datacenters, boolean kept) implements KubernetesStep {
         public KeepVolumes {
@@ -27,8 +31,8 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * None of these operators runs, so that none puts back what the plan changes. How many replicas each had is on record until they
-     * have them again.
+     * Scales these Kubernetes operators to zero, so that they do not revert the plan's changes. Their replica counts
+     * are stored until they are restored.
      */
     record PauseOperators(List<Operator> operators) implements KubernetesStep {
         public PauseOperators {
@@ -36,14 +40,14 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** These operators run as before, unless another run still needs them paused. */
+    /** Restores the replicas of these Kubernetes operators, unless another run still needs them paused. */
     record ResumeOperators(List<Operator> operators) implements KubernetesStep {
         public ResumeOperators {
             operators = List.copyOf(operators);
         }
     }
 
-    /** A Deployment on the old Kubernetes cluster. */
+    /** The Deployment of an operator in the old Kubernetes cluster. */
     record Operator(String namespace, String deployment) {
         @Override
         public String toString() {
@@ -52,21 +56,21 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * These secrets are in the new namespace. What somebody else has put there stays as it is, but the superuser's has to be the same
-     * as on the old side: both sides share one table of roles.
+     * Copies these secrets to the new namespace. An existing secret is left unchanged, but the superuser's must equal
+     * the old one, because both sides share one table of roles.
      */
     record CopySecrets(String superuser, List<String> others) implements KubernetesStep {
         public CopySecrets {
             others = List.copyOf(others);
         }
 
-        /** The superuser's first. */
+        /** Returns the names of all secrets, with the superuser's first. */
         public List<String> all() {
             return Stream.concat(Stream.of(superuser), others.stream()).toList();
         }
     }
 
-    /** Of these secrets those that Convoy has copied are gone from the new namespace. */
+    /** Deletes those of these secrets that Convoy has copied to the new namespace. */
     record DeleteSecrets(List<String> secrets) implements KubernetesStep {
         public DeleteSecrets {
             secrets = List.copyOf(secrets);
@@ -74,10 +78,10 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * The new K8ssandraCluster is as the manifest has it, and its operator says that it is ready.
+     * Applies the manifest of the new K8ssandraCluster and waits until its operator reports it as ready.
      *
-     * @param manifest the whole resource
-     * @param changes how its {@code spec} differs from the old one's, one line each
+     * @param manifest the complete resource
+     * @param changes the differences between its {@code spec} and the old one's, one line each
      */
     record ApplyCluster(Map<String, Object> manifest, List<String> changes) implements KubernetesStep {
         public ApplyCluster {
@@ -86,19 +90,19 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** The new K8ssandraCluster is gone, with its nodes and their volumes; they may still be listed in the ring. */
+    /** Deletes the new K8ssandraCluster with its nodes and volumes. The nodes may remain listed in the ring. */
     record DeleteCluster(String name) implements KubernetesStep {}
 
     /**
-     * The new K8ssandraCluster counts none of the old datacenters any more: its operator would give them back their replicas of
-     * Cassandra's own keyspaces.
+     * Removes the old datacenters from the new K8ssandraCluster, whose operator would otherwise restore their replicas
+     * of the system keyspaces.
      */
     record DetachCluster(String name) implements KubernetesStep {}
 
     /**
-     * The old K8ssandraCluster is marked for deletion and its nodes have stopped, after all of them have left the ring.
+     * Marks the old K8ssandraCluster for deletion and stops its nodes, after all of them have left the ring.
      *
-     * @param nodes all nodes of the cluster by datacenter, as Cassandra calls it
+     * @param nodes all nodes of the cluster, by Cassandra datacenter name
      */
     record RetireCluster(String name, String version, Map<String, List<PlannedNode>> nodes) implements KubernetesStep {
         public RetireCluster {
@@ -106,7 +110,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Nothing of the old K8ssandraCluster is left: neither the resource nor volumes. */
+    /** Waits until the old K8ssandraCluster is gone and deletes its volumes. */
     record ClearCluster(String name, List<String> datacenters) implements KubernetesStep {
         public ClearCluster {
             datacenters = List.copyOf(datacenters);
@@ -114,19 +118,25 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Every pod of a new datacenter has finished a plain rebuild that was begun through its Management API.
+     * Runs a standard rebuild on every pod of a new datacenter through the Management API.
      *
-     * @param datacenter as Cassandra calls it, like the source
+     * @param datacenter the new datacenter's name in Cassandra
+     * @param source the source datacenter's name in Cassandra
      */
     record RebuildPods(String datacenter, String source) implements KubernetesStep {}
 
-    /** k8ssandra-operator has no order to rebuild this new datacenter, and no task of an earlier order is left. */
+    /**
+     * Withdraws any request that k8ssandra-operator rebuild this new datacenter, and deletes the task of an earlier
+     * request.
+     */
     record ClearRebuildTask(String datacenter) implements KubernetesStep {}
 
     /**
-     * k8ssandra-operator has rebuilt a new datacenter from another new one, and its task has succeeded on every pod.
+     * Has k8ssandra-operator rebuild a new datacenter from another new one, and checks that its task succeeds on every
+     * pod.
      *
-     * @param replicas of every keyspace of users in that datacenter; 0 where it has none there
+     * @param replicas the replication factor of every user keyspace in the datacenter, which is 0 if it has no replicas
+     *     there
      */
     record RebuildByOperator(String datacenter, String source, Map<String, Integer> replicas)
             implements KubernetesStep {
@@ -136,16 +146,16 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Medusa has made a backup of a new datacenter, and has found it in its storage. */
+    /** Has Medusa back up a new datacenter, and waits until the backup appears in its storage. */
     record BackUpDatacenter(String datacenter) implements KubernetesStep {}
 
-    /** The Reaper of the new K8ssandraCluster runs. */
+    /** Waits until the Reaper of the new K8ssandraCluster is running. */
     record AwaitReaper() implements KubernetesStep {}
 
-    /** Every new pod was asked for its metrics; the evidence names those that gave none. */
+    /** Requests the metrics of every new pod, and lists the pods that return none in the evidence. */
     record ScrapeMetrics() implements KubernetesStep {}
 
-    /** The evidence says of each of these whether it is left on the old side. */
+    /** Records in the evidence which of these Helm releases remain in the old Kubernetes cluster. */
     record ReportReleases(List<Release> releases) implements KubernetesStep {
 
         public ReportReleases {
@@ -153,7 +163,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** A release of Helm on the old Kubernetes cluster. */
+    /** A Helm release in the old Kubernetes cluster. */
     record Release(String namespace, String name) {
 
         @Override
@@ -162,7 +172,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Equal manifests have equal texts, in whatever order somebody has written them. */
+    /** Sorts the keys at every level, so that equal manifests serialise to equal text. */
     private static Map<String, Object> sorted(Map<String, Object> tree) {
         Map<String, Object> sorted = new TreeMap<>();
         tree.forEach((key, value) -> sorted.put(key, sortedValue(value)));

@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cluster before and after its move, for reviewers to compare with what they know; no step depends on it. Whatever a cluster in
- * use changes by itself is rounded, so that a plan made again is the same plan.
+ * A summary of a cluster before and after its migration, for reviewers. No step depends on it. Values that change while
+ * a cluster is in use are rounded, so that planning again produces the same plan.
  *
- * @param before the datacenters when the plan was made
- * @param after the datacenters when it has been carried out
- * @param data what is in the cluster, the largest part first
+ * @param before the datacenters at the time of planning
+ * @param after the datacenters after the migration
+ * @param data the keyspaces or topics, largest first
  */
 public record Overview(List<Site> before, List<Site> after, List<Share> data) {
 
-    /** Smaller parts are told together, for they come and go all day. */
+    /** Keyspaces or topics with at most 1/100 of the data are combined, because small ones come and go all day. */
     private static final int SMALLEST_PART = 100;
 
     private static final String OTHERS = "all others";
@@ -35,11 +35,11 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
     }
 
     /**
-     * A datacenter.
+     * The summary of one datacenter.
      *
-     * @param place its provider and region
-     * @param machines for example {@code 3 × r6g.xlarge}
-     * @param free disk space that each node has at least, where that is known
+     * @param place the provider and region
+     * @param machines the node counts and sizes, for example {@code 3 × r6g.xlarge}
+     * @param free the minimum free disk space per node, if known
      */
     public record Site(String name, String place, String machines, Optional<String> free) {
 
@@ -65,17 +65,17 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
     }
 
     /**
-     * A keyspace or topic.
+     * The size of one keyspace or topic.
      *
-     * @param size at most so much, with all replicas
+     * @param size an upper bound, including all replicas
      */
     public record Share(String name, String size) {}
 
     /**
-     * Draws a move as the inventory has it.
+     * Creates the overview of the migration that the inventory describes.
      *
-     * @param free by datacenter, the least that a node has
-     * @param data by keyspace or topic, with all replicas
+     * @param free the smallest free disk space of any node, by datacenter
+     * @param data the size including replicas, by keyspace or topic
      */
     public static Overview of(Cluster cluster, Map<String, ByteSize> free, Map<String, ByteSize> data) {
         List<TargetDatacenter> targets =

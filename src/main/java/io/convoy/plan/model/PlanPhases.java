@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A plan's chapters, in the order of its steps.
+ * The steps of a plan, grouped into phases in execution order.
  *
- * @param all the phases; one that comes up again later is a phase of its own
+ * @param all the phases; a name that recurs later starts a separate phase
  */
 public record PlanPhases(List<Phase> all) {
 
-    /** Steps that belong together; numbered from 1. */
+    /** A sequence of consecutive steps with the same phase name. Phases are numbered from 1. */
     public record Phase(int number, String name, List<PlannedStep> steps) {
 
         public String heading() {
@@ -31,10 +31,10 @@ public record PlanPhases(List<Phase> all) {
     }
 
     /**
-     * What it takes to go back when a phase is over.
+     * The estimated duration of a rollback that starts at the end of a phase.
      *
-     * @param machines the time of work
-     * @param people the time of waiting for people
+     * @param workTime the time in which Convoy is working
+     * @param operatorWait the time spent waiting for operators
      */
     public record Rollback(Phase phase, Duration machines, Duration people) {
 
@@ -42,7 +42,10 @@ public record PlanPhases(List<Phase> all) {
             return new Rollback(next, machines.plus(undoing(next, false)), people.plus(undoing(next, true)));
         }
 
-        /** Nobody has measured it: a step is taken to be undone in the time in which it is done. */
+        /**
+         * Estimates the time to undo a phase. It assumes that undoing a step takes as long as applying it, which has
+         * not been measured.
+         */
         private static Duration undoing(Phase phase, boolean byPeople) {
             return phase.steps().stream()
                     .filter(step -> step.undo()
@@ -54,7 +57,7 @@ public record PlanPhases(List<Phase> all) {
         }
     }
 
-    /** For each phase from which there is a way back. */
+    /** Returns a rollback estimate for each phase before the point of no return. */
     public List<Rollback> rollbacks() {
         List<Rollback> rollbacks = new ArrayList<>();
         for (Phase phase : all) {
@@ -89,7 +92,7 @@ public record PlanPhases(List<Phase> all) {
         return new Phase(before.size() + 1, steps.get(0).phase(), List.copyOf(steps));
     }
 
-    /** How long all steps before this one are expected to take. */
+    /** Returns the expected duration of all steps before the given one. */
     public Duration expectedBefore(StepId id) {
         return all.stream()
                 .flatMap(phase -> phase.steps().stream())
@@ -98,7 +101,7 @@ public record PlanPhases(List<Phase> all) {
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** A Mermaid flow chart; what comes after the point of no return is drawn in another colour. */
+    /** Returns a Mermaid flow chart of the phases, with a different colour from the point of no return onwards. */
     public String picture() {
         List<String> lines = new ArrayList<>(List.of("```mermaid", "flowchart LR"));
         boolean goneBy = false;

@@ -3,9 +3,9 @@ package io.convoy.plan.model;
 import java.util.Optional;
 
 /**
- * A Kafka broker as a plan knows it.
+ * A Kafka broker in a plan.
  *
- * @param id its {@code node.id}
- * @param rack its {@code broker.rack}, where it has one
+ * @param id the broker's {@code node.id}
+ * @param rack the broker's {@code broker.rack}, if it has one
  */
 public record PlannedBroker(int id, String node, Optional<String> rack) {}

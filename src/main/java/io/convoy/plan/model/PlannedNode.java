@@ -4,20 +4,20 @@ import io.convoy.inventory.model.Node;
 import java.util.Optional;
 
 /**
- * A node by its name in the inventory.
+ * A node in a plan, identified by its name in the inventory.
  *
- * @param address where the inventory already knows it
- * @param number by which its cluster knows it, where that is somebody's choice: Kafka's {@code node.id}
+ * @param address the node's address, if the inventory already has it
+ * @param number the node's configured id, such as Kafka's {@code node.id}, if the software uses one
  */
 public record PlannedNode(
         String name, String rack, Optional<String> address, Optional<String> nodeSize, Optional<Integer> number) {
 
-    /** A node of the inventory, without a number. */
+    /** Converts an inventory node, leaving the number empty. */
     public static PlannedNode of(Node node) {
         return new PlannedNode(node.name(), node.rack(), node.address(), node.nodeSize(), Optional.empty());
     }
 
-    /** The same node with a number. */
+    /** Returns a copy with the given number. */
     public PlannedNode numbered(int given) {
         return new PlannedNode(name, rack, address, nodeSize, Optional.of(given));
     }

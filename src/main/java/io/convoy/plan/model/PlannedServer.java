@@ -3,10 +3,10 @@ package io.convoy.plan.model;
 import io.convoy.inventory.model.Endpoint;
 
 /**
- * A ZooKeeper server as a plan knows it.
+ * A ZooKeeper server in a plan.
  *
- * @param id its {@code myid}
- * @param endpoint {@code host:port} where clients reach it
+ * @param id the server's {@code myid}
+ * @param endpoint the {@code host:port} to which clients connect
  */
 public record PlannedServer(int id, String node, String endpoint) {
 

@@ -4,13 +4,14 @@ import io.convoy.base.StepId;
 import java.time.Duration;
 
 /**
- * One step of a plan, with everything that a reviewer wants to know of it.
+ * One step of a plan, with its undo step and the information for reviewers.
  *
- * @param phase the chapter of the plan that it belongs to
- * @param title one line for people
- * @param why what would go wrong without it, or in another order
- * @param expected how long it is likely to take
- * @param limit how long it may take before somebody must look
+ * @param phase the name of the phase that the step belongs to
+ * @param title a one-line description
+ * @param apply the step to execute
+ * @param why what would go wrong without the step, or in another order
+ * @param expected the expected duration
+ * @param limit the duration after which the step needs an operator's attention
  */
 public record PlannedStep(
         StepId id, String phase, String title, Step apply, Undo undo, String why, Duration expected, Duration limit) {

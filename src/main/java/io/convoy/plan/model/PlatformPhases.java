@@ -6,20 +6,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a platform does for the nodes of a Cassandra cluster that moves, where no provisioner starts and stops them. Woven into the plan
- * of the move.
+ * The parts of a Cassandra migration plan that a platform such as Kubernetes contributes when it manages the nodes
+ * instead of a provisioner.
  *
- * @param strategy the plan's own
- * @param summary added to the plan's
- * @param findings what was seen of the platform
- * @param facts what the plan relies on there
- * @param datacenters all that the platform believes to be in the ring, as Cassandra calls them
- * @param prepare taken after the first look at the cluster, before anything of it changes
- * @param start the new nodes come up and join the ring; taken back, they are gone but may still be listed in it
- * @param detach taken after the point of no return, before the first keyspace gives up the old datacenter
- * @param retire the old nodes, which have left the ring, go with their data
- * @param aftercare when only the new nodes are left
- * @param filler empty where Convoy fills the new datacenters itself
+ * @param strategy the plan's strategy name
+ * @param summary text that is appended to the plan's summary
+ * @param findings the results of the checks on the platform
+ * @param facts the platform's properties that the plan relies on
+ * @param datacenters the Cassandra names of all datacenters that the platform believes to be in the ring
+ * @param prepareSteps the steps after the preflight check and before any change to the cluster
+ * @param startSteps the steps that start the new nodes; undoing them deletes the nodes, which may remain listed in the
+ *     ring
+ * @param detachSteps the steps after the point of no return and before any keyspace drops the old datacenter
+ * @param retireSteps the steps that delete the old nodes and their data after they have left the ring
+ * @param aftercareSteps the steps that run once only the new nodes remain
+ * @param rebuildPlanner the platform's own way to rebuild new datacenters, or empty if Convoy rebuilds them
  */
 public record PlatformPhases(
         String strategy,
@@ -45,18 +46,19 @@ public record PlatformPhases(
         aftercare = List.copyOf(aftercare);
     }
 
-    /** How a platform fills new datacenters in its own way. */
+    /** Plans the steps with which a platform rebuilds a new datacenter by its own mechanism. */
     public interface Filler {
 
         List<StepDraft> steps(Filling filling);
     }
 
     /**
-     * A new datacenter that keyspaces are replicated to, while tables cannot be dropped.
+     * Describes a new datacenter to rebuild during a schema freeze, after keyspaces have been replicated to it.
      *
-     * @param sibling another new datacenter that has all of these keyspaces already
-     * @param replicas of every keyspace of users in the target; 0 where it has none there
-     * @param expected if all nodes copy at once
+     * @param sibling another new datacenter that already has all of these keyspaces, if there is one
+     * @param replicas the replication factor of every user keyspace in the target, which is 0 if it has no replicas
+     *     there
+     * @param expected the expected duration if all nodes stream at once
      */
     public record Filling(
             String target, String source, Optional<String> sibling, Map<String, Integer> replicas, Duration expected) {}

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How a Cassandra keyspace is replicated.
+ * The replication settings of a Cassandra keyspace.
  *
  * @param strategy the simple class name, {@code NetworkTopologyStrategy} or {@code SimpleStrategy}
- * @param factors replicas per datacenter; for SimpleStrategy the one key {@code replication_factor}
+ * @param factors the replicas per datacenter; {@code SimpleStrategy} has the single key {@code replication_factor}
  */
 public record Replication(String strategy, Map<String, Integer> factors) {
 
@@ -28,7 +28,9 @@ public record Replication(String strategy, Map<String, Integer> factors) {
         return strategy.equals(NETWORK_TOPOLOGY);
     }
 
-    /** Replicas in one datacenter; 0 where it has none. */
+    /**
+     * Returns the number of replicas in a datacenter, which is 0 if it has none or the strategy is not per datacenter.
+     */
     public int in(String datacenter) {
         return isPerDatacenter() ? factors.getOrDefault(datacenter, 0) : 0;
     }

@@ -3,27 +3,30 @@ package io.convoy.plan.model;
 import java.util.Locale;
 
 /**
- * A state that a cluster shall be in, as plain values. A handler brings the real cluster nearer to it; a step never says how.
- * Steps are named in documents by {@link #tag()}.
+ * A desired state of a cluster, expressed as plain values. A step does not define how to reach that state; its handler
+ * does. Documents identify the kind of a step by {@link #tag()}.
  */
 public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoClusterStep, KubernetesStep {
 
-    /** The stable name of this kind of step in YAML and JSON, for example {@code set-replication}. */
+    /** Returns the stable name of this kind of step in YAML and JSON, for example {@code set-replication}. */
     default String tag() {
         return tagOf(getClass());
     }
 
-    /** Whether it comes to rest when Convoy leaves it in its midst, for example at a window's end. */
+    /** Returns whether Convoy can safely stop polling this step midway, for example at the end of a window. */
     default boolean interruptible() {
         return true;
     }
 
-    /** Whether a person's confirmation brings it to its end: it waits for nothing else, or need not wait any longer. */
+    /**
+     * Returns whether an operator's confirmation completes this step, either as its only condition or by ending its
+     * wait early.
+     */
     default boolean asksPerson() {
         return false;
     }
 
-    /** Whether a person's confirmation counts for it, if it should ask for one. */
+    /** Returns whether this step accepts an operator's confirmation if its handler asks for one. */
     default boolean takesAnswer() {
         return asksPerson();
     }

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A step that has no number yet.
+ * A plan step that has not been numbered yet.
  *
- * @param word its id without the number, for example {@code replicate-orders}
+ * @param slug the step's id without the number, for example {@code replicate-orders}
+ * @param why what would go wrong without the step, or in another order
+ * @param limit the duration after which the step needs an operator's attention
  */
 public record StepDraft(
         String phase, String word, String title, Step apply, Undo undo, String why, Duration expected, Duration limit) {
@@ -20,7 +22,7 @@ public record StepDraft(
     private static final Duration SHORTEST_LIMIT = Duration.ofMinutes(15);
     private static final int PATIENCE = 4;
 
-    /** With the limit that follows from the expected duration. */
+    /** Creates a draft whose time limit is derived from the expected duration. */
     public static StepDraft of(String phase, String word, String title, Step apply, Duration expected) {
         return new StepDraft(phase, word, title, apply, Undo.none(""), "", expected, limit(expected));
     }
@@ -41,7 +43,7 @@ public record StepDraft(
         return new StepDraft(phase, word, title, apply, undo, why, expected, longest);
     }
 
-    /** The steps of a plan in this order, numbered with room between them; a word that comes again is counted. */
+    /** Numbers the drafts in the given order, in increments of ten. A repeated slug gets a counter as a suffix. */
     public static List<PlannedStep> numbered(List<StepDraft> drafts) {
         int digits =
                 Math.max(FEWEST_DIGITS, String.valueOf(drafts.size() * STRIDE).length());
@@ -55,7 +57,10 @@ public record StepDraft(
         return steps;
     }
 
-    /** How long a step may take before somebody must look: four times what is expected, and time enough to restart a node. */
+    /**
+     * Returns the time after which a step needs an operator's attention: four times its expected duration, but at least
+     * enough to restart a node.
+     */
     public static Duration limit(Duration expected) {
         Duration patient = expected.multipliedBy(PATIENCE);
         return patient.compareTo(SHORTEST_LIMIT) < 0 ? SHORTEST_LIMIT : patient;

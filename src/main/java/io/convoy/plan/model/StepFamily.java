@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Every kind of step that there is. */
+/** Lists all concrete types of {@link Step}. */
 public final class StepFamily {
 
     private static final List<Class<? extends Step>> VARIANTS =
@@ -13,7 +13,7 @@ public final class StepFamily {
 
     private StepFamily() {}
 
-    /** The records that a step can be, ordered by their tags. */
+    /** Returns the record classes that implement {@link Step}, ordered by tag. */
     public static List<Class<? extends Step>> variants() {
         return VARIANTS;
     }

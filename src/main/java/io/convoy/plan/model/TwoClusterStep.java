@@ -7,13 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Steps that move an Apache Kafka cluster into a second one; clusters are named by the datacenters that they stand in. */
+/**
+ * The steps that migrate an Apache Kafka cluster to a second, separate cluster. Each cluster is identified by the name
+ * of its datacenter.
+ */
 public sealed interface TwoClusterStep extends Step {
 
     /**
-     * These brokers and no others are a cluster of their own, with this id, and their effective settings match those of the source.
+     * Waits until exactly these brokers form a separate cluster with the given id, and checks that their effective
+     * settings match the source's.
      *
-     * @param settings the values that the plan orders instead of the source's; absent in plans of earlier releases
+     * @param settings the values that the plan sets instead of the source's; absent in plans of earlier releases
      */
     record FoundCluster(
             String datacenter, String clusterId, List<PlannedBroker> brokers, Optional<Map<String, String>> settings)
@@ -26,10 +30,11 @@ public sealed interface TwoClusterStep extends Step {
     }
 
     /**
-     * Every topic of the source but internal ones is in the destination too, with as many partitions and configured alike.
+     * Creates every non-internal topic of the source in the destination, with the same partition count and
+     * configuration.
      *
      * @param forCopies settings that replace the source's while MirrorMaker copies to a topic
-     * @param prefix of the topics to which MirrorMaker copies; absent where they keep their names
+     * @param prefix the name prefix of the topics to which MirrorMaker copies, or empty if topics keep their names
      */
     record MakeTopics(
             String source, String destination, Optional<Map<String, String>> forCopies, Optional<String> prefix)
@@ -39,14 +44,14 @@ public sealed interface TwoClusterStep extends Step {
             forCopies = forCopies.map(values -> Collections.unmodifiableMap(new TreeMap<>(values)));
         }
 
-        /** Topics with all settings of the source. */
+        /** Creates a step that copies all topic settings unchanged. */
         public MakeTopics(String source, String destination) {
             this(source, destination, Optional.empty(), Optional.empty());
         }
     }
 
     /**
-     * The ACLs, quotas and users of the source are in the destination too, or a person has confirmed that those which Convoy
+     * Copies the source's ACLs, quotas and users to the destination. An operator must confirm that any which Convoy
      * cannot copy are not needed.
      */
     record CopyAccess(String source, String destination) implements TwoClusterStep {
@@ -56,16 +61,23 @@ public sealed interface TwoClusterStep extends Step {
         }
     }
 
-    /** None of the source's topics is in the destination; none of them held a record there that nobody had read. */
+    /** Deletes the source's topics from the destination, provided that they hold no unread records there. */
     record DropTopics(String source, String destination) implements TwoClusterStep {}
 
-    /** Every consumer group that is at work in the source is at work in the destination too, on the same topics. */
+    /**
+     * Waits until every consumer group that is active in the source also consumes the same topics in the destination.
+     */
     record ReadBoth(String source, String destination) implements TwoClusterStep {}
 
-    /** Nobody has written a record there between two looks so far apart. */
+    /**
+     * Waits until no record is written to the cluster between two polls, which are separated by the duration {@code
+     * apart}.
+     */
     record AwaitQuiet(String datacenter, Duration apart) implements TwoClusterStep {}
 
-    /** Records arrive there, or a person has confirmed that the producers have nothing to say at the moment. */
+    /**
+     * Waits until records arrive in the cluster, or until an operator confirms that the producers are currently idle.
+     */
     record AwaitWrites(String datacenter) implements TwoClusterStep {
         @Override
         public boolean asksPerson() {
@@ -73,29 +85,35 @@ public sealed interface TwoClusterStep extends Step {
         }
     }
 
-    /** Every consumer group has committed to the end of every partition that it reads, and nobody has written meanwhile. */
+    /**
+     * Waits until every consumer group has committed the end offsets of its partitions, and no record was written for
+     * the duration {@code apart}.
+     */
     record DrainTopics(String datacenter, Duration apart) implements TwoClusterStep {}
 
-    /** No consumer group has a live member there. */
+    /** Waits until no consumer group has a live member in the cluster. */
     record LeaveGroups(String datacenter) implements TwoClusterStep {}
 
     /**
-     * A MirrorMaker has copied every partition of the source to the destination, all but so many records at most.
+     * Waits until MirrorMaker has copied every partition of the source to the destination.
      *
-     * @param behind 0 for all that there is
+     * @param behind the maximum remaining lag in records, or 0 to require a complete copy
      */
     record MirrorTopics(String source, String destination, long behind) implements TwoClusterStep {}
 
     /**
-     * Every consumer group of the source finds in the destination where it goes on, and that has not changed between two looks
-     * so far apart.
+     * Waits until every consumer group of the source has translated offsets in the destination that stay unchanged for
+     * the duration {@code apart}.
      *
-     * @param prefix what stands before the names of copied topics; empty where they keep their names
+     * @param prefix the name prefix of copied topics, or an empty string if topics keep their names
      */
     record TranslateGroups(String source, String destination, String prefix, Duration apart)
             implements TwoClusterStep {}
 
-    /** These consumer groups are at work in the destination, on the copies of the topics that they read in the source. */
+    /**
+     * Waits until these consumer groups consume, in the destination, the copies of the topics that they read in the
+     * source.
+     */
     record ReadThere(String source, String destination, String prefix, List<String> groups) implements TwoClusterStep {
         public ReadThere {
             groups = List.copyOf(groups);

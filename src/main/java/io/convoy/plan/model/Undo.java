@@ -3,10 +3,10 @@ package io.convoy.plan.model;
 import java.util.Optional;
 
 /**
- * How a step is taken back, or why it is not.
+ * Specifies how a step is rolled back, or why it is not.
  *
- * @param step what to bring about instead; empty where nothing is to be done or nothing can be
- * @param why what the undo does, or why there is none
+ * @param step the step that reverses it, or empty if no undo is needed or possible
+ * @param why a description of the undo's effect, or the reason why there is none
  */
 public record Undo(Optional<Step> step, String why) {
 

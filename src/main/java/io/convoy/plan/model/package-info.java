@@ -1,4 +1,4 @@
-/** A change plan and its steps, as values. Everybody may know these values. */
+/** The value types of a change plan and its steps. Any package may depend on them. */
 @NullMarked
 package io.convoy.plan.model;
 

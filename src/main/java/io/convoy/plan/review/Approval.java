@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Somebody's word that a plan may be run.
+ * A reviewer's consent that a plan may be run.
  *
- * @param digest of the very plan that was reviewed
- * @param withdrawal when somebody has taken it back; approving another revision does so, too
+ * @param digest the digest of the exact plan that was reviewed
+ * @param withdrawal present if the approval was withdrawn, which also happens when another revision is approved
  */
 public record Approval(
         ClusterName cluster,
@@ -21,10 +21,10 @@ public record Approval(
         Instant at,
         Optional<Withdrawal> withdrawal) {
 
-    /** Who took an approval back, and when. */
+    /** Records who withdrew an approval, and when. */
     public record Withdrawal(Actor by, Instant at) {}
 
-    /** Whether it holds. */
+    /** Returns whether the approval has not been withdrawn. */
     public boolean stands() {
         return withdrawal.isEmpty();
     }

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An approval as it is stored; it is withdrawn, never deleted. */
+/** The database row of an approval. Rows are marked as withdrawn and never deleted. */
 @Entity
 @Table(name = "approval")
 class ApprovalRow {

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The table of approvals, within the transaction of the caller. */
+/** Stores plan approvals. Every method requires the caller's transaction. */
 @ApplicationScoped
 @Transactional(TxType.MANDATORY)
 class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
 
-    /** The approval of the cluster's plans that stands; there is one at most. */
+    /** Returns the cluster's active approval. A cluster has at most one. */
     Optional<Approval> standing(ClusterName cluster) {
         return standingRow(cluster).map(ApprovalRow::approval);
     }
@@ -31,7 +31,7 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
                 .collect(Collectors.toMap(Approval::cluster, Function.identity()));
     }
 
-    /** Every approval that was ever given, the newest first. */
+    /** Returns all approvals of a cluster, including withdrawn ones, newest first. */
     List<Approval> approvals(ClusterName cluster) {
         List<ApprovalRow> rows = list("cluster = ?1 order by id desc", cluster.value());
         return rows.stream().map(ApprovalRow::approval).toList();
@@ -54,7 +54,7 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
         standing.ifPresent(row -> {
             row.withdrawnBy = by.name();
             row.withdrawnAt = at.truncatedTo(ChronoUnit.MICROS);
-            // Before an insert that the index of standing approvals would refuse.
+            // Flush now, because the unique index on active approvals would reject a following insert.
             flush();
         });
         return standing.map(ApprovalRow::approval);

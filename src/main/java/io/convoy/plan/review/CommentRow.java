@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A comment as it is stored; it is resolved, never deleted. */
+/** The database row of a plan comment. Rows are marked as resolved and never deleted. */
 @Entity
 @Table(name = "plan_comment")
 class CommentRow {

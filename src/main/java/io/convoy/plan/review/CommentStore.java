@@ -8,12 +8,12 @@ import jakarta.transaction.Transactional.TxType;
 import java.util.List;
 import java.util.Optional;
 
-/** The table of comments, within the transaction of the caller. */
+/** Stores plan comments. Every method requires the caller's transaction. */
 @ApplicationScoped
 @Transactional(TxType.MANDATORY)
 class CommentStore implements PanacheRepositoryBase<CommentRow, Long> {
 
-    /** The first one first. */
+    /** Returns all comments on a cluster's plans, oldest first. */
     List<PlanComment> all(ClusterName cluster) {
         List<CommentRow> rows = list("cluster = ?1 order by id", cluster.value());
         return rows.stream().map(CommentRow::comment).toList();

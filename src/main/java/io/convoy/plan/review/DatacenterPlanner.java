@@ -7,15 +7,17 @@ import io.convoy.plan.model.PlatformPhases;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans how a Cassandra cluster gets a new datacenter, and loses the old one, for planners of platforms that run the nodes. */
+/**
+ * Plans the replacement of a Cassandra cluster's datacenters, on behalf of a planner whose platform manages the nodes.
+ */
 public interface DatacenterPlanner {
 
-    /** As {@link Planner#plan}; where the platform starts and stops nodes, its steps are taken. */
+    /** Plans like {@link Planner#createPlan}, but uses the platform's steps to start and stop nodes. */
     ChangePlan plan(String fleet, Cluster cluster, PlatformPhases platform);
 
-    /** As {@link Planner#facts}. */
+    /** Returns the current facts like {@link Planner#readFacts}, including the platform's. */
     List<Fact> facts(Cluster cluster, PlatformPhases platform);
 
-    /** As {@link Planner#clients}. */
+    /** Describes the cluster's current clients like {@link Planner#describeClients}. */
     Optional<List<String>> clients(Cluster cluster);
 }

@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A fact that is no longer what it was.
+ * A fact whose value differs between two lists of facts.
  *
- * @param then its value in the earlier list, empty where it was not there
- * @param now its value in the later list, empty where it is gone
- * @param weight the graver of both
+ * @param oldValue the earlier value, or empty if the fact is new
+ * @param newValue the later value, or empty if the fact is gone
+ * @param weight the higher of the two facts' weights
  */
 public record FactChange(String name, Optional<String> then, Optional<String> now, Fact.Weight weight) {
 
-    /** What differs between two lists of facts; the facts that were there before come first, in their order. */
+    /**
+     * Returns the differences between two lists of facts. Facts of the earlier list come first, in their original
+     * order.
+     */
     static List<FactChange> between(List<Fact> then, List<Fact> now) {
         Map<String, Fact> before = byName(then);
         Map<String, Fact> after = byName(now);

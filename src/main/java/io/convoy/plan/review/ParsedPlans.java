@@ -7,10 +7,13 @@ import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.model.ChangePlan;
 import java.util.function.Supplier;
 
-/** The plans that were read last. A run asks for its plan at every step, and a large one takes a while to read. */
+/** Caches recently parsed plans. A run loads its plan at every step, and parsing a large plan is slow. */
 final class ParsedPlans {
 
-    /** Of documents; what is made of one takes several times its place. */
+    /**
+     * The limit on the total length of the cached plans' documents. A parsed plan needs several times as much memory as
+     * its document.
+     */
     private static final long MOST_CHARACTERS = 16L << 20;
 
     private final Cache<Digest, Reading> readings = Caffeine.newBuilder()
@@ -20,7 +23,10 @@ final class ParsedPlans {
 
     private record Reading(ChangePlan plan, int characters) {}
 
-    /** The plan that the document holds; a document whose bytes are not those of the digest was tampered with. */
+    /**
+     * Returns the parsed plan of a document. A document that does not match its digest was tampered with and causes an
+     * exception.
+     */
     ChangePlan get(Digest digest, Supplier<String> document) {
         return readings.get(digest, asked -> read(asked, document.get())).plan();
     }

@@ -5,7 +5,7 @@ import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import java.util.List;
 
-/** Checks every new plan against something that planners do not know, such as the server's configuration. */
+/** Checks every new plan against information that planners lack, such as the server's configuration. */
 public interface PlanCheck {
 
     List<Finding> check(Cluster cluster, ChangePlan plan);

@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What somebody asks or says of a plan. While it is open, no plan of its cluster can be approved, whatever its revision.
+ * A reviewer's question or remark on a plan. While it is open, no revision of the cluster's plan can be approved.
  *
- * @param revision that was read
- * @param step that it is about; empty for the whole plan
- * @param resolution empty while it is open
+ * @param revision the revision that the author read
+ * @param step the step that the comment refers to, or empty for the whole plan
+ * @param resolution empty while the comment is open
  */
 public record PlanComment(
         long id,
@@ -23,14 +23,14 @@ public record PlanComment(
         Instant at,
         Optional<Resolution> resolution) {
 
-    /** Who took a comment for settled, when, and in which words. */
+    /** Records who resolved a comment, when, and with which answer. */
     public record Resolution(Actor by, Instant at, String answer) {}
 
     public boolean isOpen() {
         return resolution.isEmpty();
     }
 
-    /** What a comment is about, in a sentence. */
+    /** Returns the revision and step that the comment refers to, for use in a message. */
     String place() {
         return "revision " + revision + step.map(id -> ", step " + id).orElse("");
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What people say of plans before they approve them; each word has its entry in the audit log. */
+/** Manages reviewers' comments on plans, and records every change in the audit log. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = Refusal.class)
 public class PlanComments {
@@ -34,17 +34,17 @@ public class PlanComments {
         this.clock = clock;
     }
 
-    /** Of every revision, the first one first. */
+    /** Returns the comments on all revisions of a cluster's plan, oldest first. */
     public List<PlanComment> all(ClusterName cluster) {
         return store.all(cluster);
     }
 
-    /** Of every cluster, the first one first. */
+    /** Returns the open comments of all clusters, oldest first. */
     public List<PlanComment> open() {
         return store.open();
     }
 
-    /** Refuses a comment without words, and one about a step that the plan does not have. */
+    /** Adds a comment. A blank text, or a step that the plan does not have, is rejected. */
     public PlanComment add(PlanRevision plan, Optional<StepId> step, String text, Actor by) {
         step.filter(id -> plan.plan().steps().stream()
                         .noneMatch(planned -> planned.id().equals(id)))
@@ -63,7 +63,7 @@ public class PlanComments {
         return row.comment();
     }
 
-    /** Takes it for settled; refused where it is already. */
+    /** Marks a comment as resolved. A comment that is already resolved is rejected with a conflict. */
     public PlanComment resolve(ClusterName cluster, long id, String answer, Actor by) {
         plans.lock();
         CommentRow row = existing(cluster, id);
@@ -77,7 +77,7 @@ public class PlanComments {
         return row.comment();
     }
 
-    /** It was not settled after all. */
+    /** Reopens a resolved comment. An open comment is left unchanged. */
     public PlanComment reopen(ClusterName cluster, long id, Actor by) {
         plans.lock();
         CommentRow row = existing(cluster, id);
@@ -90,7 +90,7 @@ public class PlanComments {
         return row.comment();
     }
 
-    /** For whoever approves a plan, which nobody does while somebody waits for an answer. */
+    /** Rejects an approval while the cluster has open comments. */
     void refuseOpen(ClusterName cluster) {
         List<PlanComment> open = store.open(cluster);
         if (!open.isEmpty()) {

@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What is another in the later of two plans. Steps are matched by their ids without the number in front, so that a step that
- * comes in between does not make all later ones look new.
+ * The differences between two plans. Steps are matched by their ids without the leading number, so that inserting a
+ * step does not make all later steps appear new.
  *
- * @param fields what differs outside of steps, facts and findings, for example the summary
+ * @param fields the changes outside steps, facts and findings, for example in the summary
  */
 public record PlanDifference(
         List<FieldChange> fields, List<StepChange> steps, List<FactChange> facts, List<FindingChange> findings) {
 
-    /** Whether something came, went or was altered. */
+    /** Whether an element was added, removed or changed. */
     public enum Kind {
         ADDED,
         REMOVED,
@@ -33,22 +33,22 @@ public record PlanDifference(
     }
 
     /**
-     * One value.
+     * A change to one value.
      *
-     * @param pointer JSON pointer into the step or plan
-     * @param then as JSON, empty where it was not there
-     * @param now as JSON, empty where it is gone
+     * @param pointer the JSON pointer of the value within the step or plan
+     * @param oldValue the earlier value as JSON, or empty if it was absent
+     * @param newValue the later value as JSON, or empty if it was removed
      */
     public record FieldChange(String pointer, Optional<String> then, Optional<String> now) {}
 
-    /** One step; only a changed one has fields. */
+    /** A change to one step. Only a step of kind {@code CHANGED} has field changes. */
     public record StepChange(Kind kind, StepId id, String title, List<FieldChange> fields) {
         public StepChange {
             fields = List.copyOf(fields);
         }
     }
 
-    /** A finding that is new, or no longer there. */
+    /** A finding that was added or removed. */
     public record FindingChange(Kind kind, Finding finding) {}
 
     public PlanDifference {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads plans, and writes what was decided about them together with an entry in the audit log. */
+/** Stores plan revisions and approvals, writing each change and its audit entry in one transaction. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = Refusal.class)
 class PlanLedger {
@@ -36,7 +36,7 @@ class PlanLedger {
                 .orElseThrow(() -> Refusal.notFound("The plan of cluster " + cluster + " has no revision " + revision));
     }
 
-    /** Keeps the plan as a new revision, unless it is the one that the cluster has. */
+    /** Stores the plan as a new revision, unless it equals the cluster's latest revision. */
     Plans.Made keep(ChangePlan plan, Actor by) {
         store.lock();
         int last = store.lastNumber(plan.cluster());
@@ -49,7 +49,10 @@ class PlanLedger {
         return new Plans.Made(made, true);
     }
 
-    /** Approving the same plan again is a new approval: a second run of it asks for one. */
+    /**
+     * Approves a revision and withdraws any earlier approval. Approving the same plan again creates a new approval,
+     * which a second run requires.
+     */
     Approval approve(PlanRevision plan, String comment, Actor by) {
         store.lock();
         comments.refuseOpen(plan.cluster());

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Everything that a reviewer needs of one revision.
+ * Everything that a reviewer needs to assess one plan revision.
  *
- * @param approval that stands for the cluster, of this revision or another one
- * @param difference from the approved revision; empty where that is this one, and where none is approved
- * @param comments of every revision, the first one first
+ * @param approval the cluster's active approval, which may be for another revision
+ * @param difference the changes since the approved revision, or empty if this revision is approved or none is
+ * @param comments the comments on all revisions, oldest first
  */
 public record PlanReview(
         PlanRevision revision,
@@ -30,7 +30,7 @@ public record PlanReview(
         return approval.filter(known -> known.revision() == revision.revision()).isPresent();
     }
 
-    /** Steps that are in the approved revision as they are in this one. */
+    /** Returns the steps that are unchanged since the approved revision. */
     public Set<StepId> approvedSteps() {
         if (approval.isEmpty()) {
             return Set.of();
@@ -49,7 +49,9 @@ public record PlanReview(
         return comments.stream().filter(PlanComment::isOpen).toList();
     }
 
-    /** Those about a step, of every revision; the whole plan's where it is empty. */
+    /**
+     * Returns the comments on a step across all revisions, or the comments on the whole plan if the argument is empty.
+     */
     public List<PlanComment> comments(Optional<StepId> step) {
         return comments.stream().filter(comment -> comment.step().equals(step)).toList();
     }

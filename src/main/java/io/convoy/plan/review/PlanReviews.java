@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 
-/** Puts beside a plan what was approved and what was said of it. */
+/** Combines a plan revision with the cluster's approval, the changes since that approval, and the comments. */
 @ApplicationScoped
 public class PlanReviews {
 

@@ -7,10 +7,10 @@ import io.convoy.plan.model.ChangePlan;
 import java.time.Instant;
 
 /**
- * A plan as it is kept.
+ * One stored revision of a cluster's plan.
  *
- * @param revision counted from 1 in each cluster
- * @param digest of the plan's canonical YAML; an approval names it
+ * @param revision the revision number, which starts at 1 for each cluster
+ * @param digest the digest of the plan's canonical YAML, to which an approval refers
  */
 public record PlanRevision(
         ClusterName cluster, int revision, Digest digest, ChangePlan plan, Instant createdAt, Actor createdBy) {}

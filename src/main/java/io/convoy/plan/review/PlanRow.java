@@ -8,7 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** One revision of a cluster's plan as it is stored; it is never changed. */
+/** The database row of one plan revision. Rows are never updated. */
 @Entity
 @Table(name = "plan")
 class PlanRow {
@@ -26,7 +26,7 @@ class PlanRow {
     @Column(nullable = false)
     String digest;
 
-    /** The canonical YAML: its bytes give the digest, so it is kept as text. */
+    /** The canonical YAML. It is stored as text, because the digest depends on its exact bytes. */
     @Column(nullable = false)
     String document;
 

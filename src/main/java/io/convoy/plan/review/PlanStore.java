@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The table of plans, within the transaction of the caller. */
+/** Stores plan revisions. Every method requires the caller's transaction. */
 @ApplicationScoped
 @Transactional(value = TxType.MANDATORY, dontRollbackOn = Refusal.class)
 class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows {
@@ -29,7 +29,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
     private final ParsedPlans parsed = new ParsedPlans();
     private final TriedPlans tried = new TriedPlans();
 
-    /** Lets one caller number or approve plans at a time; readers go on. */
+    /** Locks the table so that only one transaction numbers or approves plans at a time. Readers are not blocked. */
     void lock() {
         getEntityManager()
                 .createNativeQuery("lock table plan in share row exclusive mode")
@@ -59,7 +59,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
                 .map(this::revision);
     }
 
-    /** The number of the newest revision, readable or not; 0 before the first. */
+    /** Returns the number of the latest revision, even if it is unreadable, or 0 if there is none. */
     int lastNumber(ClusterName cluster) {
         return find("cluster = ?1 order by revision desc", cluster.value())
                 .firstResultOptional()
@@ -67,7 +67,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
                 .orElse(0);
     }
 
-    /** The revision of this number where it can be read and holds this plan. */
+    /** Returns the given revision if it is readable and equals the plan. */
     Optional<PlanRevision> same(ChangePlan plan, int revision) {
         List<PlanRow> rows =
                 list("cluster = ?1 and revision = ?2", plan.cluster().value(), revision);
@@ -76,13 +76,16 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
                 .findFirst();
     }
 
-    /** Every revision that can be read, the newest first. */
+    /** Returns all readable revisions of a cluster's plan, newest first. */
     List<PlanRevision> all(ClusterName cluster) {
         List<PlanRow> rows = list("cluster = ?1 order by revision desc", cluster.value());
         return sifted(rows).read();
     }
 
-    /** Tries a few of those that were never tried, the newest first: nobody who probes has to wait for thousands. */
+    /**
+     * Checks a small batch of plans that are not yet known to be readable, newest first, so that a health probe never
+     * parses thousands.
+     */
     @Override
     public List<Unreadable> unreadable() {
         List<Long> ids = getEntityManager()
@@ -127,7 +130,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
         return revision(row.cluster, row.revision, header, () -> row.document);
     }
 
-    /** Refuses one that cannot be read; the transaction goes on. */
+    /** Converts a row to a revision. An unreadable row is rejected without rolling back the transaction. */
     private PlanRevision revision(String cluster, int revision, PlanHeader header, Supplier<String> document) {
         try {
             Digest digest = new Digest(header.digest());

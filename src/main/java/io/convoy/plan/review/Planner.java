@@ -6,22 +6,22 @@ import io.convoy.plan.model.Fact;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks at a cluster and says how it would be moved. One per strategy. */
+/** Inspects a cluster and plans its migration. There is one planner per strategy. */
 public interface Planner {
 
-    /** The strategy that it plans, as the inventory's {@code target.strategy} names it. */
+    /** Returns the name of this planner's strategy, as used in the inventory's {@code target.strategy}. */
     String strategy();
 
     /**
-     * Looks at the cluster and plans its move. Where the cluster cannot be reached, plans from the inventory alone and says so
-     * in a {@link io.convoy.plan.model.Finding.Severity#BLOCKER}.
+     * Inspects the cluster and plans its migration. If the cluster is unreachable, the plan is based on the inventory
+     * alone and has a {@link io.convoy.plan.model.Finding.Severity#BLOCKER} that says so.
      */
     ChangePlan plan(String fleet, Cluster cluster);
 
-    /** The facts that a plan of this strategy would rely on if it were made now. */
+    /** Returns the facts that a plan of this strategy would rely on if it were made now. */
     List<Fact> facts(Cluster cluster);
 
-    /** Who uses the cluster at this moment, one line each; absent where nobody can tell. */
+    /** Describes the cluster's current clients, one line each, or returns empty if they cannot be determined. */
     default Optional<List<String>> clients(Cluster cluster) {
         return Optional.empty();
     }

@@ -9,7 +9,7 @@ import jakarta.enterprise.inject.Instance;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The planners that there are, by the strategies that they plan. */
+/** Holds all planners, indexed by strategy. */
 @ApplicationScoped
 class Planners {
 
@@ -23,7 +23,10 @@ class Planners {
         }
     }
 
-    /** The planner that the cluster's target asks for, or the refusal that says which there are. */
+    /**
+     * Returns the planner for the strategy in the cluster's target. A missing or unknown strategy is rejected with a
+     * list of the available ones.
+     */
     Planner of(Cluster cluster) {
         String strategy = cluster.target()
                 .map(Target::strategy)

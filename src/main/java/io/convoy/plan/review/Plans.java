@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What people ask of plans: make, find, compare, approve. */
+/** Creates, finds, compares and approves change plans. */
 @ApplicationScoped
 public class Plans {
 
-    /** The word for a cluster's newest revision. */
+    /** The revision name that selects a cluster's newest revision. */
     public static final String LATEST = "latest";
 
     private final InventoryStore inventory;
@@ -52,13 +52,16 @@ public class Plans {
     }
 
     /**
-     * A plan that was asked for.
+     * The result of a planning request.
      *
-     * @param created false where it is the revision that the cluster had already, because nothing differs
+     * @param created false if the plan equals the cluster's latest revision, which is then returned
      */
     public record Made(PlanRevision revision, boolean created) {}
 
-    /** Looks at the cluster and plans its move; takes as long as the cluster takes to answer, outside any transaction. */
+    /**
+     * Inspects the cluster, plans its migration and stores the plan. Planning runs outside any transaction, because it
+     * waits for the cluster.
+     */
     @Transactional(TxType.NOT_SUPPORTED)
     public Made make(ClusterName name, Actor by) {
         StoredCluster stored = inventory.get(name);
@@ -69,7 +72,10 @@ public class Plans {
         return ledger.keep(plan.with(further).withFacts(ProvisioningFacts.of(stored.cluster())), by);
     }
 
-    /** Looks at the cluster and says who uses it now, one line each; absent where nobody can tell. Outside any transaction. */
+    /**
+     * Describes the cluster's current clients, one line each, or returns empty if they cannot be determined. This
+     * contacts the cluster, outside any transaction.
+     */
     @Transactional(TxType.NOT_SUPPORTED)
     public Optional<List<String>> clients(Cluster cluster) {
         return cluster.target().isEmpty()
@@ -77,7 +83,10 @@ public class Plans {
                 : planners.of(cluster).clients(cluster);
     }
 
-    /** The revision of this number, or the newest for {@value #LATEST}; refuses where there is none. */
+    /**
+     * Returns the revision with the given number, or the newest for {@value #LATEST}. An unknown revision is rejected
+     * as not found.
+     */
     @Transactional(dontRollbackOn = Refusal.class)
     public PlanRevision find(ClusterName cluster, String revision) {
         if (revision.equals(LATEST)) {
@@ -104,28 +113,29 @@ public class Plans {
         return store.latest(cluster);
     }
 
-    /** Every revision of a cluster's plan, the newest first. */
+    /** Returns all revisions of a cluster's plan, newest first. */
     @Transactional
     public List<PlanRevision> revisions(ClusterName cluster) {
         return store.all(cluster);
     }
 
-    /** What the later revision has changed. */
+    /** Returns the changes from the earlier revision to the later one. */
     @Transactional
     public PlanDifference difference(ClusterName cluster, int earlier, int later) {
         return PlanDifference.between(
                 find(cluster, earlier).plan(), find(cluster, later).plan());
     }
 
-    /** Looks at the cluster and judges whether the plan still fits it; outside any transaction. */
+    /** Compares a plan's facts with the live cluster, outside any transaction. */
     @Transactional(TxType.NOT_SUPPORTED)
     public StalenessVerdict staleness(ClusterName name, int revision) {
         return staleness(ledger.find(name, revision));
     }
 
     /**
-     * Approves a plan; the approval of any other revision ends. Refused with a conflict when the digest is not this plan's, when
-     * the plan has blockers, and when the cluster has changed since, which names the changed facts.
+     * Approves a revision and withdraws the approval of any other. The request is rejected with a conflict if the
+     * digest does not match, the plan has blockers, or the cluster has changed since planning; the last case lists the
+     * changed facts.
      */
     @Transactional(TxType.NOT_SUPPORTED)
     public Approval approve(ClusterName name, int revision, Digest digest, String comment, Actor by) {
@@ -136,7 +146,7 @@ public class Plans {
         return ledger.approve(plan, comment, by);
     }
 
-    /** Takes the approval of this revision back; refused where it has none. */
+    /** Withdraws the approval of a revision. The request is rejected if the revision is not approved. */
     @Transactional
     public Approval withdraw(ClusterName name, int revision, Actor by) {
         return ledger.withdraw(find(name, revision), by)
@@ -144,31 +154,31 @@ public class Plans {
                         "Revision " + revision + " of the plan of cluster " + name + " is not approved"));
     }
 
-    /** The approval that stands, of whichever revision. */
+    /** Returns the cluster's active approval, whichever revision it is for. */
     @Transactional
     public Optional<Approval> approval(ClusterName cluster) {
         return approvals.standing(cluster);
     }
 
-    /** The approval that stands for each cluster that has one. */
+    /** Returns the active approval of every cluster that has one. */
     @Transactional
     public Map<ClusterName, Approval> standingApprovals() {
         return approvals.standing();
     }
 
-    /** Every cluster for which a plan was ever made. */
+    /** Returns every cluster for which a plan was ever made. */
     @Transactional
     public Set<ClusterName> planned() {
         return store.planned();
     }
 
-    /** The approval of this revision, if it stands. */
+    /** Returns the cluster's active approval if it is for the given revision. */
     @Transactional
     public Optional<Approval> approval(ClusterName cluster, int revision) {
         return approvals.standing(cluster).filter(approval -> approval.revision() == revision);
     }
 
-    /** Every approval ever given to plans of this cluster, the newest first. */
+    /** Returns all approvals of the cluster's plans, including withdrawn ones, newest first. */
     @Transactional
     public List<Approval> approvals(ClusterName cluster) {
         return approvals.approvals(cluster);

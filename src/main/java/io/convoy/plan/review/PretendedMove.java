@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Plans moves of clusters that do not exist, for demonstrations and rehearsals of a program: each step takes its time and does
- * nothing. How long all of them take is said by the label {@value #LABEL}, for example {@code PT30S}. With the label {@value #GATE} a
- * person is asked its question before the data is copied.
+ * Plans migrations of simulated clusters, for demonstrations and program rehearsals. Each step only waits. The label
+ * {@value #LABEL} sets the total duration, for example {@code PT30S}. The label {@value #GATE} adds a gate that asks an
+ * operator its question before the data is copied.
  */
 @Singleton
 final class PretendedMove implements Planner {
@@ -72,7 +72,7 @@ final class PretendedMove implements Planner {
                 .notUndone("This step changes nothing.");
     }
 
-    /** The usual where the label is absent; empty where it cannot be read. */
+    /** Returns the duration from the cluster's label, the default if the label is absent, or empty if it is invalid. */
     private static Optional<Duration> length(Cluster cluster) {
         String said = cluster.labels().getOrDefault(LABEL, USUAL.toString());
         try {

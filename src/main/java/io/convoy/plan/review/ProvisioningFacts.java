@@ -6,7 +6,10 @@ import io.convoy.plan.model.Fact;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes a plan stale when the inventory's choices for the new nodes change. A cluster without choices has none of these facts. */
+/**
+ * Derives facts from the inventory's provisioner, version and settings for the new nodes, so that changing them makes a
+ * plan stale. A cluster that sets none of them has no such facts.
+ */
 final class ProvisioningFacts {
 
     private ProvisioningFacts() {}

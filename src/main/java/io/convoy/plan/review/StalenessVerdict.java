@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What has become of the facts that a plan relies on, and what that means for it. */
+/** The result of comparing a plan's facts with the cluster's current facts. */
 public sealed interface StalenessVerdict {
 
-    /** Every fact is as it was. */
+    /** No fact has changed. */
     record Fresh() implements StalenessVerdict {
         @Override
         public List<FactChange> changed() {
@@ -17,21 +17,21 @@ public sealed interface StalenessVerdict {
         }
     }
 
-    /** Only facts without weight have changed: the plan is as safe as before. */
+    /** Only informative facts have changed, so the plan is as safe as before. */
     record StillSafe(List<FactChange> changed) implements StalenessVerdict {
         public StillSafe {
             changed = List.copyOf(changed);
         }
     }
 
-    /** The steps still lead there, but the reviewer has seen other facts. */
+    /** The steps are still correct, but the reviewer saw other facts and must approve again. */
     record NeedsApproval(List<FactChange> changed) implements StalenessVerdict {
         public NeedsApproval {
             changed = List.copyOf(changed);
         }
     }
 
-    /** The steps are no longer right. */
+    /** The steps are no longer correct, so a new plan is required. */
     record MustPlanAgain(List<FactChange> changed) implements StalenessVerdict {
         public MustPlanAgain {
             changed = List.copyOf(changed);
@@ -40,7 +40,7 @@ public sealed interface StalenessVerdict {
 
     List<FactChange> changed();
 
-    /** Judges a plan's facts by those that hold now; the gravest change decides. */
+    /** Compares a plan's facts with the current ones. The change with the highest weight determines the verdict. */
     static StalenessVerdict of(List<Fact> then, List<Fact> now) {
         List<FactChange> changed = FactChange.between(then, now);
         return changed.stream()
@@ -58,7 +58,10 @@ public sealed interface StalenessVerdict {
         };
     }
 
-    /** Why the plan must not be approved or run as it is; empty where it may be. Names the first changed facts. */
+    /**
+     * Explains why the plan must not be approved or run, naming the first few changed facts. The result is empty if the
+     * plan is still valid.
+     */
     default Optional<String> objection() {
         List<FactChange> grave = changed().stream()
                 .filter(change -> change.weight() != Fact.Weight.INFORMATIVE)

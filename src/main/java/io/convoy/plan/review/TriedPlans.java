@@ -5,19 +5,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which plans were read without trouble; they never change, so each is tried once. */
+/** Remembers which stored plans were parsed successfully. Plans never change, so each needs to be checked only once. */
 final class TriedPlans {
 
     private static final int AT_ONCE = 20;
 
     private final Set<Long> readable = new HashSet<>();
 
-    /** Some that have not been read yet. */
+    /** Returns the next batch of ids that are not yet known to be readable. */
     synchronized List<Long> next(List<Long> ids) {
         return ids.stream().filter(id -> !readable.contains(id)).limit(AT_ONCE).toList();
     }
 
-    /** Remembers the others, and answers these. */
+    /** Marks all rows except the unreadable ones as readable, and returns {@code unreadable} unchanged. */
     synchronized List<Unreadable> those(List<PlanRow> rows, List<Unreadable> unreadable) {
         Set<String> names = new HashSet<>();
         unreadable.forEach(one -> names.add(one.name()));

@@ -1,4 +1,7 @@
-/** Plans are made, kept, compared and approved. Its doors are {@link Approval} and {@link PlanRevision}. */
+/**
+ * Creates, stores, compares and approves change plans. The entry point is {@link PlanService}, which returns {@link
+ * PlanRevision} and {@link Approval} values.
+ */
 @NullMarked
 package io.convoy.plan.review;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes a record of any step's type, with a value in every component. */
+/** Creates a sample record of any step type, with a value in every component. */
 public final class SampleValues {
 
     private static final String TEXT = "yes: it's \"quoted\", 5.0 # and no comment\nsecond line";
@@ -26,7 +26,7 @@ public final class SampleValues {
             Map.entry(Long.class, 5_000_000_000L),
             Map.entry(Duration.class, Duration.ofSeconds(3725)),
             Map.entry(SecretReference.class, new SecretReference("env:ORDERS_CQL")),
-            // A part of a resource of Kubernetes.
+            // An Object component holds a fragment of a Kubernetes resource.
             Map.entry(
                     Object.class, Map.of("size", 3, "on", true, "racks", List.of(Map.of("name", TEXT)), "no", "1e3")));
 

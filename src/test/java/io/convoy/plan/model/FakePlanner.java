@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plans whatever a test says that the cluster looks like. */
+/** Creates one-step plans with the facts and findings that a test sets. */
 @Singleton
 public final class FakePlanner implements Planner {
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plans for tests that do not care what a plan is about. */
+/** Creates plans for tests in which the plan's content does not matter. */
 public final class SamplePlans {
 
     private SamplePlans() {}
@@ -34,7 +34,7 @@ public final class SamplePlans {
         return step(id, new GeneralStep.Gate(question), Undo.none("A question needs none"));
     }
 
-    /** A plan in which every kind of step occurs, to do and to undo. */
+    /** Returns a plan in which every kind of step occurs, both as a step and as an undo step. */
     public static ChangePlan ofEverything() {
         List<PlannedStep> steps = new ArrayList<>();
         for (Class<? extends Step> variant : StepFamily.variants()) {
