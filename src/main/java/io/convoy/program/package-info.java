@@ -1,6 +1,6 @@
 /**
- * The program as people write it, and the pure decisions about it: which clusters may start, which steps may go on, and what
- * keeps the others. Knows no clock, no database and no framework; the scheduler and the simulator apply the same decisions.
+ * The model of a migration program and its pure decisions: which clusters may start, which steps may proceed, and why
+ * the others are withheld. The code uses no clock, database or framework, so the scheduler and the simulator share it.
  */
 @NullMarked
 package io.convoy.program;

@@ -10,17 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides which clusters start now, and what keeps the others. Pure: the scheduler applies it, and so does the simulator.
+ * Decides which clusters start now and why the others are withheld. It performs no I/O, so both the scheduler and the
+ * simulator use it.
  *
- * <p>Goes through the members in the roster's order, and counts those that move or soak already, and those that it starts.
- * Guarantees:
+ * <p>Members are considered in roster order. Clusters that are migrating or soaking, and those admitted earlier in the
+ * same call, count towards the limits. The guarantees are:
  *
  * <ul>
- *   <li>no limit is exceeded, in any dimension;
- *   <li>nothing starts under a hold, outside its window, without an approved plan, in a wave that is not started, before what
- *       it comes after, or when too many have failed;
- *   <li>what is admissible starts: a cluster that a limit keeps does not keep the ones behind it;
- *   <li>every member that has not started gets exactly one decision.
+ * <li>No limit is exceeded in any dimension.
+ * <li>No cluster starts under a hold, outside its window, without an approved plan, in a wave that is not started,
+ * before its dependencies, or after too many failures.
+ * <li>Every admissible cluster starts, so a cluster that a limit withholds does not block those behind it.
+ * <li>Every member that has not started gets exactly one decision.
  * </ul>
  */
 public final class Admission {
@@ -42,7 +43,7 @@ public final class Admission {
         return new Admission(roster, situation).decide();
     }
 
-    /** The hold that keeps a member still, if one does; the first of several. */
+    /** Returns the first active hold that covers the member, as a withhold reason. */
     static Optional<WithholdReason> held(Member member, List<Hold> holds, Instant now) {
         for (Hold hold : holds) {
             if (hold.standsAt(now) && hold.scope().covers(member)) {

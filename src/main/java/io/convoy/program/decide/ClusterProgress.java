@@ -5,12 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far one cluster is.
+ * The progress of one cluster in the program.
  *
- * @param since when it got there
- * @param pastReturn whether it moves and has passed its point of no return; not looked for where no limit counts those
- * @param needsAttention whether it moves and cannot go on by itself
- * @param obstacle why its plan cannot be run as it is: none made, not approved; empty where it can
+ * @param since when the cluster entered this phase
+ * @param pastPointOfNoReturn whether it is migrating and has passed its point of no return; determined only if a limit
+ *     counts such clusters
+ * @param needsAttention whether it is migrating and cannot continue without an operator
+ * @param planProblem why its plan cannot be run, for example because it is missing or unapproved, or empty if it can
  */
 public record ClusterProgress(
         Phase phase, Instant since, boolean pastReturn, boolean needsAttention, Optional<String> obstacle) {
@@ -23,9 +24,10 @@ public record ClusterProgress(
         return new ClusterProgress(Phase.NOT_STARTED, Instant.EPOCH, false, false, obstacle);
     }
 
-    /** Until when a cluster that has moved is still watched; empty where that is over. */
+    /** Returns when the soak of a migrated cluster ends, or empty if it has ended. */
     Optional<Instant> soaksUntil(Duration soak, Instant now) {
-        // Nearly all of a program's have soaked long since, and this is asked of each at each look.
+        // This fast path matters, because every admission pass calls this for every cluster and most finished soaking
+        // long ago.
         if (since.getEpochSecond() + soak.toSeconds() < now.getEpochSecond() - 1) {
             return Optional.empty();
         }

@@ -3,7 +3,7 @@ package io.convoy.program.decide;
 import io.convoy.base.ClusterName;
 import io.convoy.program.model.Member;
 
-/** What admission says of one cluster that has not started. */
+/** The admission decision for one cluster that has not started. */
 public sealed interface Decision {
 
     Member member();
@@ -12,9 +12,9 @@ public sealed interface Decision {
         return member().cluster();
     }
 
-    /** It may start now. */
+    /** The cluster may start now. */
     record Start(Member member) implements Decision {}
 
-    /** It may not. */
+    /** The cluster may not start, for the given reason. */
     record Withheld(Member member, WithholdReason keeper) implements Decision {}
 }

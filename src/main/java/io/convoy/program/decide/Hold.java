@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Somebody's word that nothing in a scope goes on.
+ * A pause that an operator or an outside system puts on the clusters in a scope.
  *
- * @param until when it ends by itself, if ever
+ * @param until when the hold expires, or empty if it lasts until it is released
  */
 public record Hold(HoldScope scope, String reason, Optional<Instant> until, String setBy, Instant setAt) {
 

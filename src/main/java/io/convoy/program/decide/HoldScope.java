@@ -12,14 +12,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a hold keeps still, as its text says: {@code program}, {@code wave:NAME}, {@code cluster:NAME} or {@code region:PROVIDER/REGION}. */
+/**
+ * The clusters that a hold applies to, written as {@code program}, {@code wave:NAME}, {@code cluster:NAME} or {@code
+ * region:PROVIDER/REGION}.
+ */
 public record HoldScope(String value) {
 
     private static final Pattern FORM = Pattern.compile("program|wave:[^/]+|cluster:[^/]+|region:[^/]+/[^/]+");
 
     private static final String CLUSTER = "cluster:";
 
-    /** In any case: names, providers and regions are lower case in the inventory. */
+    /** Parses a scope, ignoring case, because the inventory stores names, providers and regions in lower case. */
     public static HoldScope parse(String given) {
         String text = given.strip().toLowerCase(Locale.ROOT);
         if (!FORM.matcher(text).matches()) {
@@ -30,19 +33,19 @@ public record HoldScope(String value) {
         return new HoldScope(text);
     }
 
-    /** Whether a cluster is held by it in its place in the program. */
+    /** Returns whether this scope covers a member of the program, including through its wave. */
     public boolean covers(Member member) {
         return value.equals("wave:" + member.wave().name()) || covers(member.subject());
     }
 
-    /** Whether a cluster is held by it whatever wave it is in. */
+    /** Returns whether this scope covers a cluster regardless of its wave. */
     public boolean covers(Subject subject) {
         return value.equals("program")
                 || value.equals(CLUSTER + subject.name())
                 || subject.traits().in(Dimension.REGION).stream().anyMatch(region -> value.equals("region:" + region));
     }
 
-    /** How many clusters of the program, and of the rest of the inventory, it keeps still. */
+    /** Counts the clusters that this scope covers, in the program and in the rest of the inventory. */
     public long count(Roster roster, List<Subject> fleet) {
         return Stream.concat(
                         roster.members().stream().filter(this::covers).map(Member::cluster),
@@ -51,7 +54,7 @@ public record HoldScope(String value) {
                 .count();
     }
 
-    /** The cluster that it names, if it names one. */
+    /** Returns the cluster's name if this is a cluster scope. */
     public Optional<ClusterName> cluster() {
         return Optional.of(value)
                 .filter(text -> text.startsWith(CLUSTER))
@@ -64,7 +67,9 @@ public record HoldScope(String value) {
         return value.equals("program");
     }
 
-    /** For people: which scope with clusters may be meant instead; empty where none is near. */
+    /**
+     * Returns a "Did you mean" sentence with a similar scope that covers clusters, or an empty string if there is none.
+     */
     public String meant(Roster roster, List<Subject> fleet) {
         Stream<String> waves =
                 roster.members().stream().map(member -> "wave:" + member.wave().name());

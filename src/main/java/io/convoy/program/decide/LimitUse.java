@@ -3,18 +3,20 @@ package io.convoy.program.decide;
 import java.util.List;
 
 /**
- * How much of a limit is taken, by clusters that move or are still watched.
+ * The usage of one limit by clusters that are migrating or soaking.
  *
- * @param limit in the words of {@link WithholdReason.AtLimit}
+ * @param limit the limit's description, as in {@link WithholdReason.AtLimit}
+ * @param used the amount in use
+ * @param most the maximum that the limit allows
  */
 public record LimitUse(String limit, long used, long most) {
 
-    /** Every limit of the program, for each value that it counts by. */
+    /** Returns the usage of every limit of the program, separately for each value of its dimension. */
     public static List<LimitUse> of(Roster roster, Situation situation) {
         return Usage.of(roster, situation).all();
     }
 
-    /** Whether nothing more can start under it. */
+    /** Returns whether the limit is exhausted, so that no further cluster can start under it. */
     public boolean isReached() {
         return used >= most;
     }

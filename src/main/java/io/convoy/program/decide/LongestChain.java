@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Orders clusters by how much has to follow the beginning of each: its own move and those that wait for it, one after the
- * other. The rule of list scheduling by critical path (Graham 1969; Hu 1961).
+ * Orders clusters by the length of the chain that each one starts: its own migration plus the longest sequence of
+ * clusters that depend on it. This is critical-path list scheduling (Graham 1969; Hu 1961).
  */
 final class LongestChain {
 
@@ -35,7 +35,7 @@ final class LongestChain {
         if (known != null) {
             return known;
         }
-        // In a ring, which is reported elsewhere, the chain ends here.
+        // This provisional value ends the recursion in a dependency cycle, which is reported elsewhere.
         chains.put(subject, subject.expected());
         Duration longest = Duration.ZERO;
         for (Subject waiting : dependencies.isEmpty() ? List.<Subject>of() : subjects) {

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Which cluster is in which wave. */
+/** Assigns the clusters of a fleet to the waves of a program. */
 final class Membership {
 
-    /** A cluster in a wave, the how many-th of it. */
+    /** A cluster's assignment to a wave, with its zero-based position in that wave. */
     record Seat(Subject subject, Wave wave, int placeInWave) {}
 
     private Membership() {}
 
-    /** In the order in which they are considered: by the waves' order, and within a wave by the wave's own. */
+    /** Returns the assignments in admission order: by wave, and within a wave by that wave's own ordering. */
     static List<Seat> of(Program program, List<Subject> fleet) {
         Map<ClusterName, Subject> free = fleet.stream()
                 .collect(Collectors.toMap(Subject::name, Function.identity(), (a, b) -> a, LinkedHashMap::new));

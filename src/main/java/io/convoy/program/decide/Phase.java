@@ -1,15 +1,14 @@
 package io.convoy.program.decide;
 
-/** How far a cluster is in the program. */
+/** The phase of a cluster's migration within the program. */
 public enum Phase {
-    /** Nothing has been begun, or what was begun is to be begun again. */
+    /** The migration has not started, or is to be started again. */
     NOT_STARTED,
     MOVING,
     SUCCEEDED,
-    /** It is where it was before. */
-    /** Its run was rolled back or abandoned. */
+    /** The cluster's run was rolled back or abandoned. */
     ROLLED_BACK,
-    /** Somebody has decided that it stays out of the program. */
+    /** An operator has excluded the cluster from the program. */
     SKIPPED;
 
     boolean isEnded() {

@@ -10,12 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Who waits for whom. */
+/** Builds the graph of which clusters wait for which, as adjacency lists of indexes, and finds cycles in it. */
 public final class Precedence {
 
     private Precedence() {}
 
-    /** For each seat the places of those that it waits for. */
+    /** Returns, for each assignment, the indexes of the clusters that it waits for. */
     static List<List<Integer>> of(Program program, List<Membership.Seat> seats) {
         List<Set<Integer>> after = new ArrayList<>();
         seats.forEach(seat -> after.add(new LinkedHashSet<>()));
@@ -43,7 +43,10 @@ public final class Precedence {
         return places;
     }
 
-    /** The members, and behind them the waves: a wave ends after its members, and they begin after the waves before it. */
+    /**
+     * Returns a graph with a node for each member, followed by a node for each wave. A wave waits for its members, and
+     * a member waits for the waves that precede its own.
+     */
     static List<List<Integer>> withWaves(Program program, List<Member> members) {
         List<String> waves = program.waves().stream().map(Wave::name).toList();
         List<List<Integer>> after = new ArrayList<>();
@@ -61,7 +64,7 @@ public final class Precedence {
         return after;
     }
 
-    /** The first ring that is found; empty where there is none. */
+    /** Returns the nodes of the first cycle found, or an empty list if the graph has none. */
     public static List<Integer> ring(List<List<Integer>> after) {
         Set<Integer> clear = new LinkedHashSet<>();
         for (int place = 0; place < after.size(); place++) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who is in the program, wave by wave in the order in which they are considered, and what each would take of the limits. Made
- * anew when the program or the inventory changes.
+ * The clusters of a program in admission order, wave by wave, with each cluster's share of the limits. It is rebuilt
+ * whenever the program or the inventory changes.
  */
 public final class Roster {
 
@@ -31,9 +31,10 @@ public final class Roster {
     }
 
     /**
-     * Seats every cluster.
+     * Builds the roster by assigning clusters to waves.
      *
-     * @param fleet every cluster of the inventory; one that the program names and that is not there is a member all the same
+     * @param fleet all clusters of the inventory; a cluster that the program names becomes a member even if it is
+     *     missing here
      */
     public static Roster of(Program program, List<Subject> fleet) {
         List<Membership.Seat> seats = Membership.of(program, fleet);
@@ -71,13 +72,16 @@ public final class Roster {
         return Optional.ofNullable(byName.get(cluster));
     }
 
-    /** Those that take of a limit, by the words that {@link WithholdReason.AtLimit} has for it. */
+    /**
+     * Returns the members that count towards a limit, which is identified by its description in {@link
+     * WithholdReason.AtLimit}.
+     */
     public Stream<Member> takers(String limit) {
         return members.stream().filter(member -> member.shares().stream()
                 .anyMatch(share -> slots.get(share.slot()).words().equals(limit)));
     }
 
-    /** What a member takes of each limit while it moves, as a part of the whole, by the same words. */
+    /** Returns the fraction of each limit that a member uses while it migrates, keyed by the limit's description. */
     public Map<String, Double> parts(Member member) {
         Map<String, Double> parts = new HashMap<>();
         for (Member.Share share : member.shares()) {
@@ -93,7 +97,10 @@ public final class Roster {
         return slots;
     }
 
-    /** Clusters that wait for each other in a ring, by dependencies or by the order of waves; empty where there is none. */
+    /**
+     * Returns clusters that wait for each other in a cycle of dependencies or waves, or an empty list if there is no
+     * cycle.
+     */
     public List<ClusterName> ring() {
         return Precedence.ring(Precedence.withWaves(program, members)).stream()
                 .filter(place -> place < members.size())

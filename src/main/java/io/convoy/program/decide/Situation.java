@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a program stands at one instant: everything of it that changes.
+ * A snapshot of a program's mutable state at one instant.
  *
- * @param standings of each member, in the roster's order
- * @param waves what people have said of them; planned where nothing was said
+ * @param clusterProgress the progress of each member, in roster order
+ * @param waves the status that operators have set, by wave name; a wave without an entry is still planned
  */
 public record Situation(
         List<ClusterProgress> standings, Map<String, WaveStanding> waves, List<Hold> holds, Instant now) {

@@ -3,9 +3,10 @@ package io.convoy.program.decide;
 import io.convoy.program.model.Bound;
 
 /**
- * A bound for one value of its dimension: what is counted together.
+ * A limit's bound applied to one value of its dimension, such as one region. Clusters with that value are counted
+ * together.
  *
- * @param words for people
+ * @param description a human-readable description of the limit
  */
 record Slot(Bound bound, String value, String words) {
 

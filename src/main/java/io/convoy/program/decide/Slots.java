@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gives each value of each bound a number. */
+/** Assigns an index to each {@link LimitSlot} and computes each cluster's shares of the slots. */
 final class Slots {
 
     private final List<Bound> bounds;

@@ -7,20 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether a run may take its next step, or go on with the one that it has begun. Pure.
+ * Decides whether a run may start its next step or continue its current one. It performs no I/O. The rules are:
  *
  * <ol>
- *   <li>A step that has been begun and may not be interrupted goes on, whatever happens.
- *   <li>A hold keeps everything else.
- *   <li>On the way forward a window must be open; for a step that may not be interrupted it must stay open for as long as that may take.
- *   <li>Limits on clusters past their point of no return are counted when one is about to pass it.
+ * <li>A started step that cannot be interrupted always continues.
+ * <li>A hold stops every other step.
+ * <li>A forward step needs an open window. If the step cannot be interrupted, the window must stay open for its
+ * 90th-percentile duration.
+ * <li>Limits on clusters past their point of no return are checked when a cluster is about to pass it.
  * </ol>
  */
 public final class StepAdmission {
 
     private StepAdmission() {}
 
-    /** By holds and windows. */
+    /** Returns the hold or closed window that withholds the step, if any. */
     public static Optional<WithholdReason> keeper(Member member, List<Hold> holds, NextStep next, Instant now) {
         if (next.begun() && !next.interruptible()) {
             return Optional.empty();
@@ -29,9 +30,12 @@ public final class StepAdmission {
                 .or(() -> next.wayBack() ? Optional.empty() : closed(member, next, now));
     }
 
-    /** By the limits on clusters past their point of no return: asked of a step that passes it. */
+    /**
+     * Returns the limit that prevents a cluster from passing its point of no return, if any. Call this only for the
+     * step that passes it.
+     */
     public static Optional<WithholdReason> passing(Roster roster, Situation situation, Member member) {
-        // One that has begun to pass is counted already.
+        // A cluster that has started this step is already counted.
         return situation.of(member).pastReturn()
                 ? Optional.empty()
                 : Usage.of(roster, situation).keepsFromPassing(member);

@@ -3,12 +3,12 @@ package io.convoy.program.decide;
 import io.convoy.program.model.Wave;
 import java.util.List;
 
-/** Which waves are to be paused because too many clusters have failed. Pure. */
+/** Determines which waves must be paused because too many clusters have failed. This class performs no I/O. */
 public final class Thresholds {
 
     private Thresholds() {}
 
-    /** A wave to pause, and why. */
+    /** A wave that must be paused, with the reason. */
     public record Breach(Wave wave, String reason) {}
 
     public static List<Breach> breached(Roster roster, Situation situation) {
@@ -19,7 +19,7 @@ public final class Thresholds {
                 .toList();
     }
 
-    /** How many clusters of a wave have failed: what somebody accepts who resumes it. */
+    /** Counts the failed clusters of a wave. An operator who resumes the wave acknowledges this many failures. */
     public static int failed(Roster roster, Situation situation, Wave wave) {
         return WaveProgress.of(roster, situation).failed(wave);
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** How much of each slot is taken. */
+/** Counts how much of each {@link LimitSlot} the migrating and soaking clusters use. */
 final class Usage {
 
     private final Roster roster;
@@ -42,7 +42,7 @@ final class Usage {
         soaked[slot] = known == null || until.isBefore(known) ? until : known;
     }
 
-    /** What keeps the cluster from starting beside those that are counted; empty where there is room for it. */
+    /** Returns the limit that the cluster would exceed by starting now, or empty if it fits. */
     Optional<WithholdReason> keeps(Member member) {
         for (Member.Share share : member.shares()) {
             Slot slot = roster.slots().get(share.slot());
@@ -54,7 +54,7 @@ final class Usage {
         return Optional.empty();
     }
 
-    /** What keeps a moving cluster from passing its point of no return. */
+    /** Returns the limit that prevents a migrating cluster from passing its point of no return, if any. */
     Optional<WithholdReason> keepsFromPassing(Member member) {
         for (Member.Share share : member.shares()) {
             Slot slot = roster.slots().get(share.slot());

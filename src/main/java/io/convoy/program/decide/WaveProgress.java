@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** How far each wave is, and what keeps the clusters of one that may not go on. */
+/** Summarises the progress of each wave, and determines the wave-level reasons for withholding its clusters. */
 final class WaveProgress {
 
     private final Situation situation;
@@ -17,7 +17,7 @@ final class WaveProgress {
     private Count last = all;
     private final Program program;
 
-    /** What has become of the clusters of a wave. */
+    /** The counts of finished, unfinished and failed clusters in one wave or in the whole program. */
     private static final class Count {
         int clusters;
         int left;
@@ -41,7 +41,7 @@ final class WaveProgress {
 
     private void count(Member member) {
         ClusterProgress standing = situation.of(member);
-        // Members of a wave come one after the other.
+        // A wave's members are consecutive in the roster, so only the first needs a map lookup.
         Count wave = member.placeInWave() > 0 ? last : count(member.wave().name());
         last = wave;
         boolean pilot = member.isPilot();
@@ -65,7 +65,7 @@ final class WaveProgress {
         }
     }
 
-    /** What people have said of the wave, or what must come before it. */
+    /** Returns why a whole wave is withheld: its state, its start time, a preceding wave, or too many failures. */
     Optional<WithholdReason> keeps(Wave wave) {
         WaveState state = situation.wave(wave.name()).state();
         if (state != WaveState.STARTED) {
@@ -93,7 +93,7 @@ final class WaveProgress {
                 .map(until -> new WithholdReason.Soaking("Wave " + first, until));
     }
 
-    /** Whether too many have failed for more to be started. */
+    /** Returns a withhold reason if the failure limit of the wave or the program is exceeded. */
     Optional<WithholdReason> failures(Wave wave) {
         Count count = count(wave.name());
         int seen = situation.wave(wave.name()).failuresBorne();
@@ -120,7 +120,7 @@ final class WaveProgress {
                 + " have failed, more than the failure limit allows: check them, then resume the wave");
     }
 
-    /** Whether the wave's first clusters have to move, or to soak, before this one. */
+    /** Returns a withhold reason if the member must wait for its wave's pilots to migrate or soak. */
     Optional<WithholdReason> pilots(Member member) {
         if (member.wave().pilotCount() == 0 || member.isPilot()) {
             return Optional.empty();

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What people have said of a wave.
+ * The state that operators have set for a wave.
  *
- * @param failuresBorne failed clusters that somebody has seen and resumed it in spite of
- * @param members for whom it was started; empty where that is whoever is in it
+ * @param acknowledgedFailures the number of failed clusters that an operator accepted when resuming the wave
+ * @param members the clusters for which the wave was started, or empty for all clusters that it contains at any time
  */
 public record WaveStanding(WaveState state, int failuresBorne, Optional<Set<ClusterName>> members) {
 
@@ -19,12 +19,12 @@ public record WaveStanding(WaveState state, int failuresBorne, Optional<Set<Clus
         members = members.map(Set::copyOf);
     }
 
-    /** Of whoever is in it. */
+    /** Creates a state that applies to all clusters of the wave. */
     public WaveStanding(WaveState state, int failuresBorne) {
         this(state, failuresBorne, Optional.empty());
     }
 
-    /** Whether somebody who started the wave meant this cluster, too. */
+    /** Returns whether the wave was started for this cluster. */
     boolean isFor(ClusterName cluster) {
         return members.map(known -> known.contains(cluster)).orElse(true);
     }

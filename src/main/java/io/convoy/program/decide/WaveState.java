@@ -1,6 +1,6 @@
 package io.convoy.program.decide;
 
-/** Whether a wave's clusters may start. */
+/** The life cycle state of a wave. Clusters can start only in a started wave. */
 public enum WaveState {
     PLANNED,
     STARTED,

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What keeps a cluster, or its next step, from going on.
+ * The reason why a cluster may not start, or a run may not take its next step.
  *
- * <p>{@link #release} is when it lets go by itself, where that is known.
+ * <p>{@link #releaseTime} returns when the reason ends by itself, if that is known.
  */
 public sealed interface WithholdReason {
 
-    /** As {@link Held} of more than one cluster and {@link AtLimit} have it. */
+    /** Matches the descriptions of {@link AtLimit}, and of {@link Held} with a scope wider than one cluster. */
     Pattern OF_OTHERS = Pattern.compile("Held \\((?!cluster:)|is reached \\(\\d+ used, \\d+ wanted\\)");
 
-    /** For people: what it is, and what to do where somebody has to. */
+    /** Describes the reason for operators, including any action that they must take. */
     String words();
 
     default Optional<Instant> release() {
@@ -25,19 +25,19 @@ public sealed interface WithholdReason {
     }
 
     /**
-     * Whether words that were kept of a reason tell of more than the cluster itself: why a region is held, how much of a limit others
-     * use. Runs keep the words only.
+     * Returns whether a stored description reveals information about other clusters, such as why a region is held or
+     * how much of a limit is in use. Runs store only the description, so this matches on text.
      */
     static boolean tellsOfOthers(String words) {
         return OF_OTHERS.matcher(words).find();
     }
 
-    /** Its kind in the API and the audit, for example {@code AT_LIMIT}. */
+    /** Returns the name of this kind of reason in the API and the audit log, for example {@code AT_LIMIT}. */
     default String kind() {
         return WithholdReasonKinds.of(getClass());
     }
 
-    /** A hold that somebody has set. */
+    /** A hold covers the cluster. */
     record Held(Hold hold) implements WithholdReason {
         @Override
         public String words() {
@@ -50,7 +50,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Its wave has not been started, or was paused or aborted. */
+    /** The cluster's wave has not been started, or is paused or aborted. */
     record WaveStands(Wave wave, WaveState state) implements WithholdReason {
         @Override
         public String words() {
@@ -59,7 +59,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Nobody who started its wave knew of it. */
+    /** The cluster was added to its wave after the wave was started. */
     record JoinedLater(Wave wave) implements WithholdReason {
         @Override
         public String words() {
@@ -68,7 +68,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Its wave begins later. */
+    /** The earliest start time of the cluster's wave has not been reached. */
     record WaveBegins(Wave wave, Instant at) implements WithholdReason {
         @Override
         public String words() {
@@ -81,7 +81,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Another wave comes first. */
+    /** A preceding wave has not finished. */
     record WaveAfter(Wave wave, String first, int left) implements WithholdReason {
         @Override
         public String words() {
@@ -90,7 +90,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Something that has ended is still watched before anything that follows it begins. */
+    /** A preceding cluster or wave has finished but is still soaking. */
     record Soaking(String what, Instant until) implements WithholdReason {
         @Override
         public String words() {
@@ -103,7 +103,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** The wave's first clusters have not all moved. */
+    /** The wave's pilot clusters have not all migrated. */
     record Pilots(Wave wave, int left) implements WithholdReason {
         @Override
         public String words() {
@@ -111,7 +111,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** It waits for another cluster. */
+    /** The cluster depends on another cluster that has not migrated. */
     record After(Subject first, Phase phase) implements WithholdReason {
         @Override
         public String words() {
@@ -128,13 +128,13 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Its plan cannot be run as it is. */
+    /** The cluster's plan cannot be run, for example because it is not approved. */
     record Unready(String words) implements WithholdReason {}
 
-    /** Too many clusters have failed. */
+    /** The failure limit of the wave or the program is exceeded. */
     record TooManyFailures(String words) implements WithholdReason {}
 
-    /** No window is open, or not for long enough. */
+    /** No window is open, or none stays open long enough. */
     record Closed(java.time.Duration length, Optional<Instant> release) implements WithholdReason {
         @Override
         public String words() {
@@ -148,7 +148,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** A limit is used up. */
+    /** Other clusters have exhausted a limit. */
     record AtLimit(String limit, long used, long wanted, Optional<Instant> release) implements WithholdReason {
         @Override
         public String words() {
@@ -156,7 +156,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** It alone takes more than a limit admits. */
+    /** The cluster alone needs more than a limit allows. */
     record OverLimit(String limit, long wanted) implements WithholdReason {
         @Override
         public String words() {

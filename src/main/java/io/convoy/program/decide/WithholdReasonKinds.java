@@ -2,7 +2,7 @@ package io.convoy.program.decide;
 
 import java.util.Locale;
 
-/** The names of keepers' kinds, each made once: a simulation asks for them very often. */
+/** Caches the kind name of each {@link WithholdReason} class, because simulations request the names very often. */
 final class WithholdReasonKinds {
 
     private static final ClassValue<String> NAMES = new ClassValue<>() {
@@ -14,7 +14,9 @@ final class WithholdReasonKinds {
 
     private WithholdReasonKinds() {}
 
-    /** For example {@code AT_LIMIT} for {@link WithholdReason.AtLimit}. */
+    /**
+     * Returns the class's name in upper snake case, for example {@code AT_LIMIT} for {@link WithholdReason.AtLimit}.
+     */
     static String of(Class<? extends WithholdReason> type) {
         return NAMES.get(type);
     }

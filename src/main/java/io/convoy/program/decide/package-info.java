@@ -1,4 +1,7 @@
-/** Who may start, and which step may be taken. Its doors are {@link Admission} and {@link StepAdmission}. */
+/**
+ * Decides which clusters may start and which steps may run. The entry points are {@link ClusterAdmission} and {@link
+ * StepAdmission}.
+ */
 @NullMarked
 package io.convoy.program.decide;
 

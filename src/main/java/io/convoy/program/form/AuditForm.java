@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How programs and clusters stand in the audit, for whoever checks afterwards what was decided. */
+/** Formats programs and clusters as details of audit entries, so that admission decisions can be verified later. */
 public final class AuditForm {
 
     private AuditForm() {}
@@ -15,7 +15,7 @@ public final class AuditForm {
         return Map.of("waves", program.waves().size(), "document", ProgramForm.json(program));
     }
 
-    /** {@code traits} by dimension, {@code nodes}, and {@code data} in bytes. */
+    /** Returns a cluster's {@code traits} by dimension, its {@code nodes} count and its {@code data} size in bytes. */
     public static Map<String, Object> subject(Subject subject) {
         Map<String, List<String>> traits = new TreeMap<>();
         subject.traits()

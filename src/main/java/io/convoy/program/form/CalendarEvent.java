@@ -22,12 +22,13 @@ import java.util.TimeZone;
 import java.util.TreeSet;
 
 /**
- * One event of an iCalendar file and when it takes place (RFC 5545, 3.8.5). Its rule is worked out by the wall clock on which it is
- * written, so that an event at ten stays at ten, and each time is turned into an instant afterwards.
+ * One event of an iCalendar file and its occurrences (RFC 5545, 3.8.5). The recurrence rule is expanded in the event's
+ * local time, so that an event at 10:00 stays at 10:00 across daylight saving changes. Each local time is converted to
+ * an instant afterwards.
  */
 final class CalendarEvent {
 
-    /** Every day for 270 years. */
+    /** The maximum number of recurrences to expand, which allows a daily event for 270 years. */
     private static final int MOST_LOOKED_AT = 100_000;
 
     private static final TimeZone UNCHANGED = TimeZone.getTimeZone(ZoneOffset.UTC);
@@ -51,7 +52,7 @@ final class CalendarEvent {
         }
     }
 
-    /** Empty for one without a begin. */
+    /** Wraps an event, or returns empty if it has no start. */
     static Optional<CalendarEvent> of(VEvent event, CalendarTimes times, LeftOut moved) {
         DateStart start = event.getDateStart();
         return start == null || start.getValue() == null
@@ -69,7 +70,10 @@ final class CalendarEvent {
                 : String.valueOf(event.getSummary().getValue());
     }
 
-    /** The begins of all that are not left out, until an instant, by its wall clock. */
+    /**
+     * Returns the local start times of all occurrences that are not excluded, expanding the rule up to the given
+     * instant.
+     */
     List<LocalDateTime> begins(Instant until) {
         Set<LocalDateTime> begins = new TreeSet<>();
         begins.add(CalendarTimes.written(start.getValue()));
@@ -121,7 +125,7 @@ final class CalendarEvent {
     private LocalDateTime onOwnClock(RecurrenceDates property, ICalDate date) {
         LocalDateTime written = CalendarTimes.written(date);
         Instant meant = times.instant(property, date);
-        // Usually in the same zone; else as far from the written time as the two clocks are from each other.
+        // The date is usually in the event's zone. Otherwise it is shifted by the offset between the two zones.
         Duration apart = date.hasTime() ? Duration.between(at(written), meant) : Duration.ZERO;
         return written.plus(apart);
     }
@@ -139,7 +143,7 @@ final class CalendarEvent {
         return new ICalDate(Date.from(written.toInstant(ZoneOffset.UTC)), parts, date.hasTime());
     }
 
-    /** Of an event of whole days: how many. One without an end lasts a day. */
+    /** Returns the number of days that an all-day event lasts. An event without an end lasts one day. */
     long days() {
         DateEnd end = event.getDateEnd();
         if (end != null && end.getValue() != null) {
@@ -154,7 +158,10 @@ final class CalendarEvent {
                         .orElse(1L));
     }
 
-    /** The end of one that begins then; without an end it takes no time. Days of its duration are days of the wall clock. */
+    /**
+     * Returns the end of the occurrence that starts at the given time. An event without an end or duration has zero
+     * length. Days in a duration are calendar days.
+     */
     Instant end(LocalDateTime begin) {
         DateEnd end = event.getDateEnd();
         if (end != null && end.getValue() != null) {

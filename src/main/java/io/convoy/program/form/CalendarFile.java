@@ -26,14 +26,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An iCalendar file (RFC 5545) as freezes or as one window: every occurrence of its events, recurring ones included, from now
- * until two years ahead. Times and days without a zone are the calendar's owner's. What was cancelled does not take place, and
- * what was moved takes place once. Events that leave their time free freeze all the same, and open no window: a freeze too many
- * costs time, one too few costs more.
+ * Imports an iCalendar file (RFC 5545) as change freezes or as one window. It expands all events, including recurring
+ * ones, from now until two years ahead. Times without a zone use the zone of the calendar's owner. Cancelled
+ * occurrences are omitted, and moved ones appear only at their new time.
+ *
+ * <p>An event that is marked as free time still creates a freeze but opens no window, because a missing freeze costs
+ * more than a superfluous one.
  */
 public final class CalendarFile {
 
-    /** How far ahead occurrences are written out; import the file again before that. */
+    /** How far ahead occurrences are expanded. The file must be imported again before this period ends. */
     public static final Duration AHEAD = Duration.ofDays(731);
 
     private static final int MOST = 5_000;
@@ -43,7 +45,11 @@ public final class CalendarFile {
     private final ZoneId zone;
     private final List<Occurrence> occurrences;
 
-    /** @param days the first and the last one, of an event of whole days */
+    /**
+     * One occurrence of an event.
+     *
+     * @param days the first and last day, for an all-day event
+     */
     private record Occurrence(String summary, boolean busy, Span span, Optional<Days> days) {}
 
     private record Days(LocalDate first, LocalDate last) {}
@@ -55,7 +61,7 @@ public final class CalendarFile {
         this.occurrences = occurrences;
     }
 
-    /** Refuses a text that is no calendar, or has no event ahead. */
+    /** Parses a calendar, and rejects text that is not iCalendar or has no future event. */
     public static CalendarFile read(String text, String name, Optional<Selector> select, ZoneId zone, Instant now) {
         ProgramForm.checkLength(text);
         CalendarRules.check(text);
@@ -75,7 +81,10 @@ public final class CalendarFile {
         return file;
     }
 
-    /** Those that take place; each without the times from which single ones were moved or cancelled. */
+    /**
+     * Returns the events that are not cancelled. Each recurring event excludes the occurrences that were individually
+     * moved or cancelled.
+     */
     private static Map<CalendarEvent, VEvent> events(ICalendar calendar, CalendarTimes times) {
         Map<String, LeftOut> moved = new HashMap<>();
         for (VEvent source : calendar.getEvents()) {
@@ -97,7 +106,10 @@ public final class CalendarFile {
         return events;
     }
 
-    /** A file that was put together may have an event as it was, and as it is. Some programs call all their events the same. */
+    /**
+     * Drops outdated versions of events, which a merged file may contain. All events with the highest sequence number
+     * are kept, because some programs give every event the same UID.
+     */
     private static List<VEvent> latest(List<VEvent> events) {
         Map<String, Integer> latest = new HashMap<>();
         events.forEach(event -> latest.merge(key(event), sequence(event), Math::max));
@@ -152,7 +164,7 @@ public final class CalendarFile {
         return new Occurrence(event.summary(), busy, span, Optional.of(new Days(first, after.minusDays(1))));
     }
 
-    /** The program with these freezes in place of what an earlier import of the same name has made. */
+    /** Returns the program with these events as freezes, replacing an earlier import of the same name. */
     public Program asFreezes(Program program) {
         Program others = program.withoutCalendar(name);
         List<Freeze> freezes = new ArrayList<>(others.freezes());
@@ -160,7 +172,7 @@ public final class CalendarFile {
         return others.with(others.windows(), freezes);
     }
 
-    /** The program with this window in place of what an earlier import of the same name has made. */
+    /** Returns the program with these events as one window, replacing an earlier import of the same name. */
     public Program asWindow(Program program) {
         Program others = program.withoutCalendar(name);
         List<Window> windows = new ArrayList<>(others.windows());
@@ -180,7 +192,10 @@ public final class CalendarFile {
         return others.with(windows, others.freezes());
     }
 
-    /** In UTC, where every instant has a time of its own; long ones in pieces that touch. */
+    /**
+     * Formats a span in UTC, where local times are unambiguous. A span that is too long for a window is split into
+     * adjacent pieces.
+     */
     private static Stream<String> pieces(Span span) {
         return Stream.iterate(span.from(), from -> from.isBefore(span.to()), from -> from.plus(Window.LONGEST))
                 .map(from -> utc(from) + "/" + utc(earlier(from.plus(Window.LONGEST), span.to())));

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Refuses, before anything reads them, recurrence rules of calendars that would be worked at for ever (openings and freezes recur by
- * day, week, month or year) and those that would be read wrongly.
+ * Rejects unsupported recurrence rules before a calendar is parsed: rules that would take too long to expand, and rules
+ * that would be misread. Windows and freezes may recur by day, week, month or year.
  */
 final class CalendarRules {
 
@@ -20,7 +20,10 @@ final class CalendarRules {
         lines(calendar).map(line -> line.toUpperCase(Locale.ROOT)).forEach(CalendarRules::checkLine);
     }
 
-    /** Long ones are continued on the next after a blank. */
+    /**
+     * Splits a calendar into logical lines, joining each continuation line, which starts with a space or tab, to its
+     * predecessor.
+     */
     static Stream<String> lines(String calendar) {
         return calendar.replace("\r\n", "\n")
                 .replace("\n ", "")

@@ -10,18 +10,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reads the text of iCalendar files; what says when an event takes place has to be readable to the last letter. */
+/** Parses iCalendar text. Parser warnings about an event's times are treated as errors. */
 final class CalendarText {
 
     private static final Set<String> TIMES =
             Set.of("DTSTART", "DTEND", "DURATION", "RRULE", "EXDATE", "RDATE", "RECURRENCE-ID");
 
-    /** The reader's words for zones that it does not know; {@link CalendarTimes} knows more of them. */
+    /**
+     * The parser's warning codes for unknown time zones. They are ignored, because {@link CalendarTimeResolver} knows
+     * more zones.
+     */
     private static final Set<Integer> OF_ZONES = Set.of(5, 37, 38, 39, 43);
 
     private CalendarText() {}
 
-    /** All of the file; there may be several, one behind the other. */
+    /** Returns all calendars in the text, which may contain several. */
     static List<ICalendar> read(String text) {
         List<List<ParseWarning>> warnings = new ArrayList<>();
         List<ICalendar> calendars = Biweekly.parse(text).warnings(warnings).all();

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The times of an iCalendar file. A zone is found by its name, IANA's or Windows', or else by the rules that the file has for it; a
- * time without one is read in the calendar's owner's.
+ * Converts the times in an iCalendar file to instants. A zone is resolved by its IANA or Windows name, or else by the
+ * rules that the file defines for it. A time without a zone uses the zone of the calendar's owner.
  */
 final class CalendarTimes {
 
@@ -28,12 +28,12 @@ final class CalendarTimes {
         this.owner = owner;
     }
 
-    /** Turns the wall clock of one property into instants. */
+    /** Converts the local times of one calendar property to instants. */
     interface Clock {
         Instant at(LocalDateTime local);
     }
 
-    /** As it is written, without any zone. */
+    /** Returns the date and time exactly as written, without a zone. */
     static LocalDateTime written(ICalDate date) {
         DateTimeComponents parts = date.getRawComponents();
         return parts == null
@@ -55,14 +55,14 @@ final class CalendarTimes {
         return clock(property, date).at(written(date));
     }
 
-    /** The one by which a date of a property is written; refuses a zone of which nobody knows anything. */
+    /** Returns the converter for the zone in which a property's date is written. An unknown zone is rejected. */
     Clock clock(ICalProperty property, ICalDate date) {
         boolean inUtc =
                 date.getRawComponents() != null && date.getRawComponents().isUtc();
         if (inUtc) {
             return local -> local.toInstant(ZoneOffset.UTC);
         }
-        // The reader leaves the name of a zone that it does not know.
+        // The parser keeps the TZID parameter only if it could not resolve the zone.
         String unknown = property.getParameter("TZID");
         if (unknown != null) {
             return ZoneNames.find(unknown).map(CalendarTimes::of).orElseThrow(() -> refusal(unknown));

@@ -7,12 +7,12 @@ import io.convoy.base.Problem;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What Jackson could not read, as a problem with its place. */
+/** Converts a Jackson error into a {@link Problem} with its line, column and JSON pointer. */
 public final class JsonProblem {
 
     private JsonProblem() {}
 
-    /** In Jackson's own words. */
+    /** Converts an error, using a simplified form of Jackson's own message. */
     public static Problem of(JsonProcessingException failure) {
         return of(failure, words(failure.getOriginalMessage()));
     }
@@ -22,7 +22,10 @@ public final class JsonProblem {
         return new Problem(Math.max(0, at.getLineNr()), Math.max(0, at.getColumnNr()), pointer(failure), message);
     }
 
-    /** The first line, without the names of Java classes and exceptions, with which nobody who writes JSON can do anything. */
+    /**
+     * Returns the first line of a message without Java package names and exception details, which mean nothing to the
+     * document's author.
+     */
     public static String words(String message) {
         return message.lines()
                 .findFirst()
@@ -40,7 +43,10 @@ public final class JsonProblem {
                 .collect(Collectors.joining());
     }
 
-    /** YAML's parser names its own class where a key is a list or a mapping. */
+    /**
+     * Rewords the YAML parser's error for a key that is a list or a mapping, which would name one of the parser's
+     * classes.
+     */
     public static String withoutEvents(String message) {
         return message.replaceFirst("Expected a field name \\(Scalar.*", "a key is a word, not a list or a mapping");
     }

@@ -7,7 +7,9 @@ import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The times at which an event of a calendar would take place, had nobody moved or cancelled it there. */
+/**
+ * The occurrences of a recurring calendar event that were moved or cancelled, identified by their original day or time.
+ */
 final class LeftOut {
 
     private final CalendarTimes times;

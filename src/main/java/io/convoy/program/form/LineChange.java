@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One line of two texts that are compared. */
+/** One line in the diff of two texts. */
 public record LineChange(Kind kind, String text) {
 
     /** The comparison takes quadratic time at worst, and the server compares texts that callers send. */
     private static final int MAX_COMPARED_LINES = 10_000;
 
-    /** In which of the two texts a line is. */
+    /** Whether a line is in both texts, only in the old one, or only in the new one. */
     public enum Kind {
         SAME,
         REMOVED,
@@ -43,7 +43,7 @@ public record LineChange(Kind kind, String text) {
         return changes;
     }
 
-    /** The changed lines with a few around them; empty where nothing is. */
+    /** Returns only the changed lines and their context. The result is empty if nothing changed. */
     public static List<LineChange> near(List<LineChange> changes, int around) {
         boolean[] near = new boolean[changes.size()];
         for (int place = 0; place < near.length; place++) {

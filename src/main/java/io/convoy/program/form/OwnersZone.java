@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** In which zone the days and times of a calendar are meant that name none, where nobody says it beside the calendar. */
+/** Determines the time zone for calendar times that have none, if the import request does not specify one. */
 public final class OwnersZone {
 
     private static final String OF_CALENDAR = "X-WR-TIMEZONE:";
@@ -17,7 +17,10 @@ public final class OwnersZone {
 
     private OwnersZone() {}
 
-    /** The calendar's own, or UTC where no event needs one; else refuses. */
+    /**
+     * Returns UTC if every event has a zone, or else the zone that the calendar declares. A calendar that needs a zone
+     * and declares none is rejected.
+     */
     public static ZoneId of(String calendar) {
         List<String> lines = CalendarRules.lines(calendar).toList();
         return isNeeded(lines) ? own(lines).orElseThrow(OwnersZone::refusal) : Window.UNSAID;
@@ -30,7 +33,10 @@ public final class OwnersZone {
                 .flatMap(line -> ZoneNames.find(line.substring(OF_CALENDAR.length())));
     }
 
-    /** The rules of time zones have begins as well, and those mean no zone. */
+    /**
+     * Returns whether any event starts without a zone. VTIMEZONE blocks are skipped, because their DTSTART never has
+     * one.
+     */
     private static boolean isNeeded(List<String> lines) {
         boolean ofZone = false;
         for (String written : lines) {

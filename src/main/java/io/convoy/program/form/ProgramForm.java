@@ -40,15 +40,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The written form of a program: YAML, or JSON of the same tree, which is YAML too. */
+/** Reads and writes programs as YAML or as equivalent JSON. The YAML parser reads both. */
 public final class ProgramForm {
 
-    /** A section without entries is empty; an entry without anything in it is a mistake. */
+    /** Treats a section without entries as an empty collection, but rejects a null entry. */
     private static final JsonSetter.Value ABSENT_IS_EMPTY = JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL);
 
     private static final Pattern INVENTORY = Pattern.compile("(?m)^[\\s{]*\"?kind\"?\\s*:\\s*\"?Inventory\\b");
 
-    /** What may be an anchor, an alias, or the begin of another document. */
+    /** Matches text that may be a YAML anchor, an alias or the start of another document. */
     private static final Pattern REFERENCE = Pattern.compile("(?m)[:\\s,\\[{-][&*]\\w|^---\\s");
 
     private static final int DEEPEST = 30;
@@ -61,13 +61,16 @@ public final class ProgramForm {
 
     private ProgramForm() {}
 
-    /** Throws a refusal that names the place of what is wrong; what is well formed is checked by {@link ProgramRules}. */
+    /**
+     * Parses a program and validates it with {@link ProgramValidator}. A rejection gives the line and column of each
+     * problem.
+     */
     public static Program read(String text) {
         checkLength(text);
         return ProgramPlaces.located(text, () -> checked(text));
     }
 
-    /** Of a program, or of a calendar for it: read, either takes far more memory than it is long. */
+    /** Rejects a program or calendar that is too long, because parsing needs far more memory than the text itself. */
     static void checkLength(String text) {
         if (text.length() > LONGEST) {
             throw Refusal.tooLarge("This has " + text.length() + " letters, and at most " + LONGEST
@@ -94,7 +97,10 @@ public final class ProgramForm {
         }
     }
 
-    /** The reader takes an alias for a text, and reads no second document. */
+    /**
+     * Rejects aliases and multiple documents, because Jackson would read an alias as plain text and ignore a second
+     * document.
+     */
     private static void refuseReferences(String text) {
         if (!REFERENCE.matcher(text).find()) {
             return;
@@ -115,7 +121,7 @@ public final class ProgramForm {
         }
     }
 
-    /** Of a tree that was read before, without asking {@link ProgramRules}. */
+    /** Converts an already parsed tree without running {@link ProgramValidator}. */
     static Program program(JsonNode tree) throws JsonProcessingException {
         return JSON.treeToValue(tree, Document.class).program();
     }
@@ -128,7 +134,7 @@ public final class ProgramForm {
         return written(YAML, program);
     }
 
-    /** The program with the head that files have; without a head it is read as well. */
+    /** A program with the optional {@code apiVersion} and {@code kind} header of a program file. */
     private record Document(
             Optional<String> apiVersion,
             Optional<String> kind,
@@ -141,7 +147,7 @@ public final class ProgramForm {
             Optional<DurationModel> pace,
             List<Hook> hooks) {
 
-        /** Refuses a head that belongs to another document, or to another version of this one. */
+        /** Rejects a header that names another kind of document or another API version. */
         Document headed() {
             refuseOther("apiVersion", apiVersion, "convoy/v1");
             refuseOther("kind", kind, "Program");
@@ -181,13 +187,13 @@ public final class ProgramForm {
                 .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                // A limit of 1.5 clusters would be one of 1.
+                // Otherwise a limit of 1.5 clusters would silently become 1.
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
     }
 
-    /** Writes {@code 400MiB}. */
+    /** Writes a size such as {@code 400MiB}. */
     private static final class SizeWriter extends ToStringSerializerBase {
         SizeWriter() {
             super(ByteSize.class);
@@ -199,7 +205,7 @@ public final class ProgramForm {
         }
     }
 
-    /** Reads {@code 30m}. */
+    /** Reads a duration such as {@code 30m}. */
     private static final class DurationReader extends FromStringDeserializer<Duration> {
         DurationReader() {
             super(Duration.class);
@@ -211,7 +217,7 @@ public final class ProgramForm {
         }
     }
 
-    /** Reads {@code 400MiB}. */
+    /** Reads a size such as {@code 400MiB}. */
     private static final class SizeReader extends FromStringDeserializer<ByteSize> {
         SizeReader() {
             super(ByteSize.class);

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What somebody has written that is no program, in words for whoever wrote it. */
+/** Translates Jackson's errors for an invalid program into messages for the program's author. */
 final class ProgramMistake {
 
     private static final Map<Class<?>, String> FORMS = Map.ofEntries(
@@ -44,7 +44,10 @@ final class ProgramMistake {
     private static final Pattern ABSENT =
             Pattern.compile("(?:Null value for|Missing required) creator property '(.+?)'.*");
 
-    /** What a selector has and nobody writes: whoever lacks it has written keys and values. */
+    /**
+     * The internal property of a selector. Jackson reports it as missing if the author wrote a mapping instead of a
+     * string.
+     */
     private static final String OF_SELECTORS = "text";
 
     private static final Pattern PLACE = Pattern.compile("line (\\d{1,9}), column (\\d{1,9})");
@@ -52,12 +55,12 @@ final class ProgramMistake {
     private ProgramMistake() {}
 
     static Problem of(JsonProcessingException e) {
-        // What breaks the text itself stands where the parser has stopped, and not where the last known key is.
+        // Report a syntax error where the parser stopped, not at the last known key.
         JsonProcessingException broken = e.getCause() instanceof JsonParseException cause ? cause : e;
         return broken instanceof JsonParseException ? syntax(broken) : JsonProblem.of(e, words(e));
     }
 
-    /** A parser of YAML names several places; the last is where it could not go on. */
+    /** Converts a syntax error. The YAML parser names several locations, and the last is where it failed. */
     private static Problem syntax(JsonProcessingException broken) {
         String message = broken.getOriginalMessage();
         Problem problem = JsonProblem.of(broken, syntax(message));
@@ -69,7 +72,7 @@ final class ProgramMistake {
         return problem;
     }
 
-    /** The parser's own words without the excerpts and places between them. */
+    /** Returns the parser's message without its source excerpts and locations. */
     private static String syntax(String message) {
         return JsonProblem.withoutEvents(message)
                 .lines()
@@ -109,7 +112,7 @@ final class ProgramMistake {
                 + meant(unknown.getPropertyName(), known);
     }
 
-    /** The beginning of a word is the word, as in {@code Mon}. */
+    /** Suggests the valid name that the input abbreviates, such as {@code Mon}, or else the most similar one. */
     private static String meant(String written, List<String> known) {
         return known.stream()
                 .filter(word -> written.length() > 2 && word.regionMatches(true, 0, written, 0, written.length()))

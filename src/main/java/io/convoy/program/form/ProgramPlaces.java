@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Where in a program's text everything stands, so that a problem is said with its line and column. */
+/** Maps JSON pointers to positions in a program's text, so that problems can be reported with line and column. */
 public final class ProgramPlaces {
 
     private static final YAMLFactory YAML = new YAMLFactory();
@@ -26,12 +26,12 @@ public final class ProgramPlaces {
                 places.putIfAbsent(pointer, parser.currentTokenLocation());
             }
         } catch (IOException e) {
-            // Up to what cannot be read, which is a problem of its own.
+            // Keep the locations found so far. The syntax error is reported separately.
             places.putIfAbsent("", JsonLocation.NA);
         }
     }
 
-    /** Does something with what was read from a text; a refusal gets the places of its problems. */
+    /** Runs an action on a program's text. If the action rejects the program, each problem gets its line and column. */
     public static <T> T located(String text, Supplier<T> work) {
         try {
             return work.get();
@@ -46,7 +46,7 @@ public final class ProgramPlaces {
         }
     }
 
-    /** What has no place itself stands where it is missing. */
+    /** Adds a location to a problem. A missing element gets the location of its nearest existing parent. */
     private Problem located(Problem problem) {
         if (problem.pointer().isEmpty() && problem.line() > 0) {
             return problem;

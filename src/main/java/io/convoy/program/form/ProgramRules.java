@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What must be so in a program, whoever hands it in. */
+/** Validates a parsed program, regardless of how it was submitted. */
 final class ProgramRules {
 
     private static final String TO_STOP = "To stop everything, hold the program";
@@ -31,7 +31,7 @@ final class ProgramRules {
         this.program = program;
     }
 
-    /** Throws a refusal that names every problem. */
+    /** Rejects an invalid program, listing all of its problems. */
     static void check(Program program) {
         ProgramRules rules = new ProgramRules(program);
         rules.limits();

@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How many clusters a part of the program means.
+ * The number of clusters that one part of a program selects.
  *
- * @param pointer where it stands in the program, as a JSON pointer
- * @param select what is written there
+ * @param pointer the JSON pointer of that part in the program
+ * @param select the selector or value as written
  */
 public record Selection(String pointer, String select, long clusters) {
 
-    /** Of every selector, of every limit for one value, and of every cluster that is named. */
+    /** Returns the selection of every selector and of every limit that applies to a single value. */
     public static List<Selection> of(Program program, List<Subject> fleet) {
         List<Selection> selections = new ArrayList<>();
         selectors(program)
@@ -47,7 +47,10 @@ public record Selection(String pointer, String select, long clusters) {
                 .count();
     }
 
-    /** What means no cluster at all: a window of nobody lets everybody move, a limit of nothing limits nothing. */
+    /**
+     * Finds selectors, limits and cluster names that match no cluster. They are risky, because such a window or limit
+     * restricts nothing.
+     */
     private static List<Problem> ofNothing(Program program, List<Subject> fleet) {
         List<Problem> problems = new ArrayList<>();
         of(program, fleet).stream()
@@ -79,7 +82,7 @@ public record Selection(String pointer, String select, long clusters) {
         return problem.pointer().replaceAll("/\\d+", "") + " " + problem.message();
     }
 
-    /** For people: that there is no such cluster, and which one may be meant. */
+    /** Returns a message that the cluster does not exist, with the most similar name as a suggestion. */
     private static String unknown(ClusterName cluster, Set<String> names) {
         return "There is no cluster '" + cluster + "' in the inventory"
                 + NearestWord.to(cluster.value(), names)
@@ -87,7 +90,7 @@ public record Selection(String pointer, String select, long clusters) {
                         .orElse("");
     }
 
-    /** Every selector, by where it stands. */
+    /** Returns all selectors of a program, keyed by JSON pointer. */
     static Map<String, Selector> selectors(Program program) {
         Map<String, Selector> selectors = new LinkedHashMap<>();
         for (int i = 0; i < program.windows().size(); i++) {

@@ -10,10 +10,10 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A program that was accepted once and is read again. Rules that have come since do not make it unreadable, and hooks that
- * cannot be read are left out: nobody's clusters wait for somebody else's subscriber.
+ * A program that was accepted earlier and is loaded from storage. Validation rules added since then are not applied.
+ * Unreadable hooks are skipped, so that one broken subscription does not stop the migrations.
  *
- * @param leftOut the hooks that cannot be read
+ * @param hookProblems one problem for each skipped hook
  */
 public record StoredProgram(Program program, List<Problem> leftOut) {
 
@@ -21,7 +21,9 @@ public record StoredProgram(Program program, List<Problem> leftOut) {
         leftOut = List.copyOf(leftOut);
     }
 
-    /** Throws {@link IllegalArgumentException} where anything but a hook cannot be read. */
+    /**
+     * Parses a stored program, and throws {@link IllegalArgumentException} if anything other than a hook is unreadable.
+     */
     public static StoredProgram read(String json) {
         try {
             JsonNode tree = ProgramForm.JSON.readTree(json);
@@ -39,7 +41,7 @@ public record StoredProgram(Program program, List<Problem> leftOut) {
             try {
                 ProgramForm.JSON.treeToValue(each.next(), Hook.class);
             } catch (JsonProcessingException | IllegalArgumentException e) {
-                // Its words may hold the receiver's secret.
+                // The exception's message is not reported, because it may contain the receiver's secret.
                 leftOut.add(Problem.at("/hooks/" + place, "it cannot be read: write the program again"));
                 each.remove();
             }

@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Time zones by the names that people's calendars have for them: those of IANA, and those of Windows. */
+/** Resolves the time zone names that calendars use, both IANA and Windows names. */
 final class ZoneNames {
 
     private static final Properties WINDOWS = load();
 
     private ZoneNames() {}
 
-    /** Empty for a name that nobody knows. */
+    /** Returns the zone with the given name, or empty if the name is unknown. */
     static Optional<ZoneId> find(String name) {
         String bare = name.strip().replace("\"", "");
         try {

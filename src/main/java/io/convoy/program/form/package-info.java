@@ -1,4 +1,7 @@
-/** The program as people write it. Its doors are {@link ProgramForm} and {@link AuditForm}. */
+/**
+ * Parses, validates and writes programs and imported calendars. The entry points are {@link ProgramSerializer} and
+ * {@link ProgramAuditDetails}.
+ */
 @NullMarked
 package io.convoy.program.form;
 

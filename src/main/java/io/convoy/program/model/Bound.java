@@ -4,15 +4,19 @@ import io.convoy.base.ByteSize;
 import io.convoy.program.selection.Dimension;
 import java.util.Optional;
 
-/** One number of a limit. */
+/**
+ * One numeric bound of a limit, such as at most three clusters per region.
+ *
+ * @param onlyValue the single value of the dimension that is bounded, or empty to bound each value separately
+ */
 public record Bound(Dimension by, Optional<String> only, Measure measure, long most) {
 
-    /** Whether clusters with this value of the dimension are counted under it. */
+    /** Returns whether clusters with the given value of the dimension count towards this bound. */
     public boolean governs(String value) {
         return only.isEmpty() || only.get().equals(value);
     }
 
-    /** For people: {@code limit of 3 clusters in region aws/us-east-1}. */
+    /** Describes the bound for one value, for example {@code limit of 3 clusters at once in region aws/us-east-1}. */
     public String words(String value) {
         String amount = measure == Measure.BYTES_PER_SECOND ? new ByteSize(most) + "/s" : measure.words(most);
         return by.equals(Dimension.FLEET)

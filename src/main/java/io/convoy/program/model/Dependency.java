@@ -6,12 +6,12 @@ import io.convoy.program.selection.Subject;
 import java.util.Optional;
 
 /**
- * Clusters that move only after others have.
+ * A rule that some clusters migrate only after others.
  *
- * @param clusters those that wait
- * @param after those that they wait for, until they have moved and soaked
- * @param sharing where present, a cluster waits only for those that share a value of this dimension with it, for example
- *     {@code label:app}
+ * @param clusters selects the clusters that wait
+ * @param after selects the clusters that must have migrated and soaked first
+ * @param sharing if present, a cluster waits only for clusters that share a value of this dimension with it, for
+ *     example {@code label:app}
  */
 public record Dependency(Selector clusters, Selector after, Optional<Dimension> sharing) {
 

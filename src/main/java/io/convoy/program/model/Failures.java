@@ -3,14 +3,15 @@ package io.convoy.program.model;
 import java.util.Optional;
 
 /**
- * How many clusters may fail before no more are started: those that need attention or were rolled back.
+ * The number of failed clusters that is tolerated before no more are started. A cluster has failed if it needs
+ * attention or was rolled back.
  *
- * @param count so many are borne
- * @param share so large a part is borne, from 0 to 1; with both, the smaller one counts
+ * @param count the tolerated number
+ * @param share the tolerated fraction, from 0 to 1; if both are set, the stricter one applies
  */
 public record Failures(Optional<Integer> count, Optional<Double> share) {
 
-    /** How many of so many clusters are borne. */
+    /** Returns how many failures are tolerated among the given number of clusters. */
     public long borne(int clusters) {
         long byCount = count.map(Integer::longValue).orElse(Long.MAX_VALUE);
         long byShare = share.map(part -> (long) Math.floor(part * clusters)).orElse(Long.MAX_VALUE);

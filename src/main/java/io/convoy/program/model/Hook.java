@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Somebody who is told what happens in the program.
+ * A webhook subscription to the program's events.
  *
- * @param url of the receiver, as a reference: it may hold a secret
- * @param events words such as {@code wave.paused}, {@code run.*} or {@code *}
- * @param secret of the keys that sign; the server's own where empty
+ * @param url a reference to the receiver's URL, which may contain a secret
+ * @param events event name patterns such as {@code wave.paused}, {@code run.*} or {@code *}
+ * @param secret a reference to the signing keys, or empty to use the server's own
  */
 public record Hook(SecretReference url, List<String> events, Optional<SecretReference> secret) {
 

@@ -12,16 +12,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A calendar whose events are in the program.
+ * The summary of a calendar that was imported into the program.
  *
- * @param as {@code freeze} or {@code window}
- * @param select for which clusters; absent for all
- * @param events how many times it holds, and those are all between {@code from} and {@code until}
+ * @param as how it was imported, {@code freeze} or {@code window}
+ * @param select the clusters that it applies to, or empty for all
+ * @param events the number of occurrences, all of which lie between {@code from} and {@code until}
  */
 public record ImportedCalendar(
         String name, String as, Optional<Selector> select, int events, Instant from, Instant until) {
 
-    /** All of a program, by their names. */
+    /** Returns all imported calendars of a program, sorted by name. */
     public static List<ImportedCalendar> of(Program program) {
         Stream<String> names = Stream.concat(
                 program.freezes().stream().flatMap(freeze -> findCalendar(freeze).stream()),
@@ -31,7 +31,10 @@ public record ImportedCalendar(
                 .toList();
     }
 
-    /** The first release did not mark a calendar's freezes. It numbered them from 1 and gave each a time zone. */
+    /**
+     * Returns the calendar that a freeze came from. The first release did not record it, but numbered a calendar's
+     * freezes from 1 and gave each a time zone.
+     */
     private static Optional<String> findCalendar(Freeze freeze) {
         boolean isFirstOfOldImport =
                 freeze.name().matches(".+-1") && freeze.timeZone().isPresent();
@@ -41,7 +44,10 @@ public record ImportedCalendar(
                         : Optional.empty());
     }
 
-    /** The first release did not mark a calendar's window. It named it after the calendar and listed its spans. */
+    /**
+     * Returns the calendar that a window came from. The first release did not record it, but named the window after the
+     * calendar and listed its spans.
+     */
     private static Optional<String> findCalendar(Window window) {
         return window.calendar().or(() -> Optional.of(window.name())
                 .filter(name -> !window.spans().isEmpty()));

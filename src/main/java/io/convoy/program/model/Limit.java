@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Upper bounds for what clusters that share something do at the same time: for each value of the dimension, or for one.
+ * Upper bounds on concurrent migrations, applied to each value of a dimension or to one value.
  *
- * @param only the one value that is bounded; each where it is absent
- * @param clusters that move
- * @param nodes that are made, of all clusters that move
- * @param bytesPerSecond that they copy
- * @param pastReturn clusters that move and have passed their point of no return
+ * @param by the dimension by which clusters are grouped
+ * @param only the single value that is bounded, or empty to bound each value separately
+ * @param clusters the maximum number of migrating clusters
+ * @param nodes the maximum total of new nodes of the migrating clusters
+ * @param bytesPerSecond the maximum total copy rate
+ * @param pastReturn the maximum number of migrating clusters past their point of no return
  */
 public record Limit(
         Dimension by,

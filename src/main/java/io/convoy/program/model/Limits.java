@@ -6,17 +6,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Upper bounds that hold at every instant; changed ones hold at once, for what starts from then on.
+ * The concurrency limits of a program. A change takes effect immediately for clusters that start afterwards.
  *
- * @param clusters how many clusters move at the same time, 1 where neither this nor {@code onCall} nor {@code rules} say
- * @param onCall the people who watch
- * @param rules bounds on any dimensions, all of which hold
+ * @param clusters the maximum number of migrating clusters; the default is 1 if {@code onCall} and {@code rules} are
+ *     not set either
+ * @param onCall the capacity of the on-call operators
+ * @param rules further bounds on any dimension, all of which must hold
  */
 public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<Limit> rules) {
 
     public static final Limits ONE_AT_A_TIME = new Limits(Optional.empty(), Optional.empty(), List.of());
 
-    /** So many people, each of whom watches so many moving clusters. */
+    /** The number of on-call operators, and how many migrating clusters each can supervise. */
     public record OnCall(int people, int clustersEach) {
         long watched() {
             return (long) people * clustersEach;
@@ -27,12 +28,12 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
         rules = List.copyOf(rules);
     }
 
-    /** A limit of clusters and nothing else. */
+    /** Creates limits that bound only the number of migrating clusters. */
     public static Limits ofClusters(int most) {
         return new Limits(Optional.of(most), Optional.empty(), List.of());
     }
 
-    /** Each once: what two of them say alike is not counted twice. */
+    /** Returns all bounds, without duplicates. */
     public List<Bound> bounds() {
         return Stream.of(
                         fleet().stream(),
@@ -43,7 +44,7 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
                 .toList();
     }
 
-    /** Whether any of them counts this. */
+    /** Returns whether any bound counts the given measure. */
     public boolean count(Measure measure) {
         return bounds().stream().anyMatch(bound -> bound.measure() == measure);
     }

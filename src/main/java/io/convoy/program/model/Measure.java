@@ -4,7 +4,7 @@ import io.convoy.inventory.model.Counted;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.Subject;
 
-/** What a limit counts. */
+/** The quantity that a limit counts. */
 public enum Measure {
     CLUSTERS("cluster", "clusters"),
     NODES("node", "nodes"),
@@ -19,12 +19,12 @@ public enum Measure {
         this.many = many;
     }
 
-    /** For people: {@code 3 clusters}. */
+    /** Formats an amount with its unit, for example {@code 3 clusters}. */
     String words(long number) {
         return Counted.of(number, one, many);
     }
 
-    /** How much of it one cluster takes while it moves, before its point of no return. */
+    /** Returns the amount that one migrating cluster uses before its point of no return. */
     public long taken(Subject subject, DurationModel pace) {
         return switch (this) {
             case CLUSTERS -> 1;

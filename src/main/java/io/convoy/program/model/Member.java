@@ -5,12 +5,13 @@ import io.convoy.program.times.OpenTimes;
 import java.util.List;
 
 /**
- * A cluster's place in the program: what does not change while it runs.
+ * A cluster's position in the program, which does not change as the program runs.
  *
- * @param place in the roster, from 0; who comes first is considered first
- * @param placeInWave among the clusters of its wave, from 0
- * @param after the places of those that it waits for
- * @param shares of the roster's slots that it takes while it moves
+ * @param place the zero-based index in the roster; lower indexes are considered first
+ * @param placeInWave the zero-based index within its wave
+ * @param after the roster indexes of the clusters that it waits for
+ * @param shares the amounts of the roster's limit slots that it uses while migrating
+ * @param open the times at which it may be worked on
  */
 public record Member(
         Subject subject,
@@ -34,7 +35,7 @@ public record Member(
         return subject.name();
     }
 
-    /** An amount of one slot. */
+    /** The amount that a cluster uses of one limit slot, which is given by its index in the roster. */
     public record Share(int slot, long amount) {}
 
     @Override

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What shall be moved, in which order, when, and how much of it at once.
+ * The definition of a fleet's migration: which clusters migrate, in which order, when, and how many at once.
  *
- * @param windows when clusters may be worked on; one for which there is none may be at any time
- * @param freezes when they may not be, in spite of their windows
- * @param dependencies between clusters
- * @param failures of all waves together that are borne before every wave is paused
- * @param pace of moves that nothing else tells
- * @param hooks who is told what happens
+ * @param windows when clusters may be worked on; a cluster that no window selects may be worked on at any time
+ * @param freezes when clusters must not be worked on, even during a window
+ * @param dependencies the ordering constraints between clusters
+ * @param failures the failures tolerated across all waves before every wave is paused
+ * @param pace the duration model for migrations that have no better estimate
+ * @param hooks the subscribers to the program's events
  */
 public record Program(
         Limits limits,
@@ -39,25 +39,28 @@ public record Program(
         hooks = List.copyOf(hooks);
     }
 
-    /** One of limits and waves only. */
+    /** Creates a program that has only limits and waves. */
     public static Program of(Limits limits, List<Wave> waves) {
         return new Program(
                 limits, List.of(), List.of(), waves, List.of(), Optional.empty(), Optional.empty(), List.of());
     }
 
-    /** The same program with other times at which clusters may be worked on. */
+    /** Returns a copy with the given windows and freezes. */
     public Program with(List<Window> otherWindows, List<Freeze> otherFreezes) {
         return new Program(limits, otherWindows, otherFreezes, waves, dependencies, failures, pace, hooks);
     }
 
-    /** The same program without what was made of a calendar. */
+    /** Returns a copy without the windows and freezes that were imported from a calendar. */
     public Program withoutCalendar(String name) {
         return with(
                 windows.stream().filter(window -> !isOf(name, window)).toList(),
                 freezes.stream().filter(freeze -> !isOf(name, freeze)).toList());
     }
 
-    /** Windows that were written before they named their calendar are known by their spans. */
+    /**
+     * Returns whether a window was imported from the calendar. Older windows do not record their calendar and are
+     * recognised by their name and spans.
+     */
     static boolean isOf(String calendar, Window window) {
         return window.calendar()
                 .map(calendar::equals)
@@ -65,7 +68,10 @@ public record Program(
                         () -> window.name().equals(calendar) && !window.spans().isEmpty());
     }
 
-    /** Freezes that were written before they named their calendar are known by their numbers. */
+    /**
+     * Returns whether a freeze was imported from the calendar. Older freezes do not record their calendar and are
+     * recognised by their numbered names.
+     */
     static boolean isOf(String calendar, Freeze freeze) {
         return freeze.calendar()
                 .map(calendar::equals)
@@ -73,12 +79,12 @@ public record Program(
                         && freeze.name().substring(calendar.length() + 1).matches("\\d+"));
     }
 
-    /** The same program with other limits. */
+    /** Returns a copy with the given limits. */
     public Program with(Limits others) {
         return new Program(others, windows, freezes, waves, dependencies, failures, pace, hooks);
     }
 
-    /** The same program with clusters that wait for no other. */
+    /** Returns a copy without dependencies between clusters. */
     public Program withoutDependencies() {
         return new Program(limits, windows, freezes, waves, List.of(), failures, pace, hooks);
     }
@@ -91,7 +97,7 @@ public record Program(
         return waves.stream().filter(wave -> wave.name().equals(name)).findFirst();
     }
 
-    /** The same program with these clusters in this wave, after those that it names already. No other wave names them. */
+    /** Returns a copy in which the clusters are appended to the given wave and removed from all other waves' lists. */
     public Program placing(List<ClusterName> placed, String wave) {
         Set<ClusterName> moved = Set.copyOf(placed);
         return withWaves(waves.stream()
@@ -102,7 +108,7 @@ public record Program(
                 .toList());
     }
 
-    /** The same program with other waves. */
+    /** Returns a copy with the given waves. */
     public Program withWaves(List<Wave> others) {
         return new Program(limits, windows, freezes, others, dependencies, failures, pace, hooks);
     }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clusters that are moved together.
+ * A group of clusters that are started and tracked together.
  *
- * @param clusters named one by one, in this order
- * @param select more of them: each that it admits and that no wave names and no earlier wave selects
- * @param order in which they are considered
- * @param after waves that have ended, and soaked, before this one begins
- * @param notBefore when it may begin at the earliest
- * @param pilots how many of its first clusters move, and soak, before the rest; 0 where unsaid
- * @param soak how long waves after this one wait once it has ended
- * @param clusterSoak how long a cluster that has moved is still watched, and so still counts under the limits
- * @param failures how many of its clusters may fail before it is paused
+ * @param clusters the clusters that are listed by name, in order
+ * @param select selects further clusters, except those that any wave lists or an earlier wave selects
+ * @param order the order in which the clusters are considered
+ * @param after the waves that must have finished and soaked before this one starts
+ * @param notBefore the earliest start time
+ * @param pilots how many of the first clusters must migrate and soak before the rest; the default is 0
+ * @param soak how long later waves wait after this one has finished
+ * @param clusterSoak how long a migrated cluster is observed, during which it still counts towards the limits
+ * @param failures how many clusters may fail before the wave is paused
  */
 public record Wave(
         String name,
@@ -32,13 +32,13 @@ public record Wave(
         Optional<Duration> clusterSoak,
         Optional<Failures> failures) {
 
-    /** In which order the clusters of a wave are considered. */
+    /** The order in which admission considers the clusters of a wave. */
     public enum Order {
-        /** As the wave names them; selected ones by name, after those. */
+        /** Listed clusters come first, in their order, followed by selected clusters sorted by name. */
         LISTED,
-        /** The fewest bytes first: what goes wrong early hurts little. */
+        /** The clusters with the least data come first, so that early failures do little harm. */
         SMALLEST_FIRST,
-        /** The longest chain of moves first: ends soonest. */
+        /** The clusters that start the longest dependency chains come first, so that the wave ends soonest. */
         LONGEST_FIRST
     }
 
@@ -47,7 +47,7 @@ public record Wave(
         after = List.copyOf(after);
     }
 
-    /** A wave of these clusters, without conditions. */
+    /** Creates a wave of the given clusters without any conditions. */
     public static Wave of(String name, List<ClusterName> clusters) {
         return new Wave(
                 name,
@@ -62,7 +62,7 @@ public record Wave(
                 Optional.empty());
     }
 
-    /** The same wave of exactly these clusters, in this order. */
+    /** Returns a copy with exactly the given clusters in the given order, dropping the selector and the ordering. */
     public Wave listing(List<ClusterName> listed) {
         return new Wave(
                 name,
@@ -77,7 +77,7 @@ public record Wave(
                 failures);
     }
 
-    /** The same wave with other clusters named one by one. */
+    /** Returns a copy with another list of named clusters, keeping the selector. */
     Wave naming(List<ClusterName> named) {
         return new Wave(name, named, select, order, after, notBefore, pilots, soak, clusterSoak, failures);
     }

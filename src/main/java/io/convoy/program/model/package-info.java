@@ -1,4 +1,7 @@
-/** The program as values: waves, limits, dependencies. Its doors are {@link Member} and {@link Program}. */
+/**
+ * The value types of a program: waves, limits and dependencies. The main types are {@link Program} and {@link
+ * ProgramMember}.
+ */
 @NullMarked
 package io.convoy.program.model;
 

@@ -17,7 +17,7 @@ public record Condition(String field, Comparison comparison, List<String> values
             Pattern.compile("(" + QUOTED_LABEL + "|\\S+?)\\s*(!=|<=|>=|=|<|>)\\s*(.+)", Pattern.DOTALL);
     private static final Set<String> NUMBERS = Set.of("nodes", "data");
 
-    /** How a field is compared. */
+    /** The comparison operator of a condition. */
     enum Comparison {
         IS("="),
         IS_NOT("!="),
@@ -55,7 +55,7 @@ public record Condition(String field, Comparison comparison, List<String> values
         values = List.copyOf(values);
     }
 
-    /** Throws {@link IllegalArgumentException} that says what is wrong with the text. */
+    /** Parses a condition, and throws an {@link IllegalArgumentException} that explains any mistake in the text. */
     static Condition parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
@@ -80,8 +80,8 @@ public record Condition(String field, Comparison comparison, List<String> values
     }
 
     /**
-     * Whether it reads like something else than it is: {@code tier==gold} asks for a tier named {@code =gold}, and {@code kind=kafka,
-     * tier=gold} for a kind named {@code tier=gold}.
+     * Returns whether the condition parses but is probably a typo. For example, {@code tier==gold} selects a tier named
+     * {@code =gold}, and {@code kind=kafka, tier=gold} selects a kind named {@code tier=gold}.
      */
     public boolean isMiswritten() {
         return values.stream().anyMatch(value -> value.isEmpty() || value.startsWith("="))

@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * What clusters have in common, so that a limit can count them together: {@code region}, {@code team}, {@code label:app},
- * {@code label:"cost center"} …
+ * A property by which limits group clusters, such as {@code region}, {@code team}, {@code label:app} or {@code
+ * label:"cost center"}.
  *
- * @param word with the label's name as it is, without quotes
+ * @param word the dimension's name, with a label's name unquoted
  */
 public record Dimension(@JsonValue String word) {
 
@@ -42,7 +42,9 @@ public record Dimension(@JsonValue String word) {
         return new Dimension("label:" + name);
     }
 
-    /** A value as the inventory keeps it: kinds, environments, providers and regions are lower case there. */
+    /**
+     * Normalises a value as the inventory does, which stores kinds, environments, providers and regions in lower case.
+     */
     public String canonical(String value) {
         return switch (word) {
             case "kind", "environment", "provider", "region", "link" -> value.toLowerCase(Locale.ROOT);

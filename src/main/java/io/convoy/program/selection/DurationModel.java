@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How fast clusters move where no plan and no history tells it better.
+ * Estimates the duration of a migration if no plan or history gives a better figure.
  *
- * @param bytesPerSecondPerNode that a new node receives, 20 MiB unless said
- * @param preparation before data flows: nodes made, checks, replication; 2 hours unless said
- * @param completion after it has flowed: comparison, cutover, retirement; 4 hours unless said
+ * @param bytesPerSecondPerNode the rate at which a new node receives data; the default is 20 MiB/s
+ * @param preparation the time for provisioning, checks and replication changes before streaming; the default is 2 hours
+ * @param completion the time for comparison, cutover and retirement after streaming; the default is 4 hours
  */
 public record DurationModel(
         Optional<ByteSize> bytesPerSecondPerNode, Optional<Duration> preparation, Optional<Duration> completion) {
@@ -30,7 +30,7 @@ public record DurationModel(
         return completion.orElse(Duration.ofHours(4));
     }
 
-    /** How long data flows. */
+    /** Estimates the time to stream the given amount of data to the given number of nodes. */
     public Duration streaming(int nodes, long bytes) {
         return nodes == 0 ? Duration.ZERO : Duration.ofSeconds(bytes / (Math.max(1, nodeRate()) * nodes));
     }

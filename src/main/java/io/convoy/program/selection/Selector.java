@@ -5,11 +5,12 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 
 /**
- * Which clusters are meant: conditions separated by {@code ;}, all of which must hold.
+ * Selects clusters by conditions that are separated by {@code ;} and must all hold.
  *
- * <p>A condition is {@code field=value}, {@code field!=value}, either with several values separated by commas, or, for
- * {@code nodes} and {@code data}, also {@code <}, {@code <=}, {@code >} and {@code >=}. Fields are {@code name} and the words
- * of {@link Dimension}; {@code *} in a value stands for anything: {@code kind=kafka; region=aws/*; nodes<=12; data<5TiB}.
+ * <p>A condition is {@code field=value} or {@code field!=value}, optionally with several comma-separated values. The
+ * fields {@code nodes} and {@code data} also support {@code <}, {@code <=}, {@code >} and {@code >=}. The other fields
+ * are {@code name} and the names of a {@link Dimension}. A {@code *} in a value matches any text. For example: {@code
+ * kind=kafka; region=aws/*; nodes<=12; data<5TiB}.
  */
 public record Selector(@JsonValue String text, List<Condition> conditions) {
 

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Parts a selector at its semicolons, and values at their commas, but for those in quotes: {@code label:"a;b"="c,d"; tier=gold}. */
+/**
+ * Splits a selector at semicolons and a value list at commas, except inside quotes, as in {@code label:"a;b"="c,d";
+ * tier=gold}.
+ */
 final class SelectorParts {
 
     private static final String LABEL = "label:";
@@ -17,7 +20,7 @@ final class SelectorParts {
         return split(text, ';').filter(part -> !part.isEmpty()).toList();
     }
 
-    /** Of a condition. */
+    /** Splits the value list of a condition and unquotes each value. */
     static List<String> values(String text) {
         return split(text, ',').map(SelectorParts::unquoted).toList();
     }
@@ -47,7 +50,7 @@ final class SelectorParts {
         return parts.stream().map(String::strip);
     }
 
-    /** A quote elsewhere is part of a word. */
+    /** Returns whether a quote starts a value or a label name. A quote anywhere else is an ordinary character. */
     private static boolean isOpening(String text, int quote) {
         int before = quote - 1;
         while (before >= 0 && Character.isWhitespace(text.charAt(before))) {

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A cluster as decisions see it.
+ * The properties of a cluster that selectors, limits and admission use.
  *
- * @param nodes how many are made for it, or are there where nothing is made
- * @param dataBytes of all its replicas, 0 where nobody has said
- * @param expected how long its move is likely to take
+ * @param nodes the number of new nodes, or the current node count if the target adds none
+ * @param dataBytes the data size including all replicas, or 0 if unknown
+ * @param expected the expected duration of the migration
  */
 public record Subject(ClusterName name, Traits traits, int nodes, long dataBytes, Duration expected) {
 
@@ -26,12 +26,12 @@ public record Subject(ClusterName name, Traits traits, int nodes, long dataBytes
         return new Subject(cluster.name(), Traits.of(cluster), nodes, bytes, pace.expected(nodes, bytes));
     }
 
-    /** Whether the inventory has it, in a form that can be read. */
+    /** Returns whether the inventory has a readable entry for the cluster. */
     public boolean isImported() {
         return !traits.in(Dimension.KIND).isEmpty();
     }
 
-    /** One that a program names and nobody has imported. */
+    /** Creates a placeholder for a cluster that the program names but the inventory lacks. */
     public static Subject unknown(ClusterName name) {
         return new Subject(name, new Traits(Map.of(Dimension.FLEET, java.util.Set.of("fleet"))), 0, 0, Duration.ZERO);
     }

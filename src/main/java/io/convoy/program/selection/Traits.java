@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a cluster is in each dimension; in some it is several things, for example in two regions. */
+/**
+ * The values that a cluster has in each {@link Dimension}. A cluster can have several values in one dimension, for
+ * example two regions.
+ */
 public record Traits(Map<Dimension, Set<String>> values) {
 
     private static final String CUSTOMER_LABEL = "customer";
@@ -23,7 +26,7 @@ public record Traits(Map<Dimension, Set<String>> values) {
         values = Map.copyOf(values);
     }
 
-    /** Those of a cluster of the inventory, its datacenters to be included. */
+    /** Derives the traits of an inventory cluster, including those of its target datacenters. */
     public static Traits of(Cluster cluster) {
         Map<Dimension, Set<String>> values = new TreeMap<>(java.util.Comparator.comparing(Dimension::word));
         put(values, Dimension.FLEET, Stream.of("fleet"));
@@ -75,7 +78,7 @@ public record Traits(Map<Dimension, Set<String>> values) {
         return datacenter.racks().stream().map(rack -> region(datacenter) + "/" + rack);
     }
 
-    /** From each region that is left to the one that is moved to, where they differ. */
+    /** Returns a "source to target" pair of regions for each datacenter that migrates to another region. */
     private static Stream<String> links(Cluster cluster) {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
@@ -91,7 +94,10 @@ public record Traits(Map<Dimension, Set<String>> values) {
                 : cluster.datacenters().stream();
     }
 
-    /** The ensemble, so that all its clusters agree on its name whatever their chroots are. */
+    /**
+     * Names the cluster's ZooKeeper ensemble by its sorted servers, so that all its clusters share the name regardless
+     * of their chroots.
+     */
     private static Optional<String> zookeeper(Cluster cluster) {
         return cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
                 .filter(metadata -> metadata.mode() == KafkaMetadata.Mode.ZOOKEEPER)

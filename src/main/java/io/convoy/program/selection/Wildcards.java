@@ -1,6 +1,9 @@
 package io.convoy.program.selection;
 
-/** Texts in which {@code *} stands for anything. Each piece between two stars is looked for once, and never again. */
+/**
+ * Matches text against patterns in which {@code *} stands for any text. It never backtracks: each literal between two
+ * stars is searched for once.
+ */
 public final class Wildcards {
 
     private Wildcards() {}
@@ -17,7 +20,7 @@ public final class Wildcards {
         }
         int from = pieces[0].length();
         for (int i = 1; i < pieces.length - 1; i++) {
-            // The first place is as good as any: what follows has the most room behind it.
+            // The earliest match is always best, because it leaves the most text for the remaining literals.
             int found = text.indexOf(pieces[i], from);
             if (found < 0 || found + pieces[i].length() > end) {
                 return false;

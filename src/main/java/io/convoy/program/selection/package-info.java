@@ -1,4 +1,4 @@
-/** Which clusters are meant, by what they are like. Its doors are {@link Subject} and {@link Selector}. */
+/** Selects clusters by their properties. The entry points are {@link SchedulingSubject} and {@link Selector}. */
 @NullMarked
 package io.convoy.program.selection;
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The open times of each cluster; clusters of the same windows and freezes share one. */
+/** Creates the {@link OpenTimes} of each cluster. Clusters with the same windows and freezes share one instance. */
 public final class Calendars {
 
     private final List<Window> windows;

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The openings of a cron expression (five fields as in Unix). An expression may open every minute for years, so the minutes of a day
- * are worked out once, those that touch are one, and years cost a step for each day.
+ * Computes the openings of a window that is defined by a five-field Unix cron expression. An expression may fire every
+ * minute for years, so the times of day are computed once and overlapping openings are merged. The cost is then one
+ * step per day.
  */
 final class CronOpenings {
 
@@ -33,7 +34,10 @@ final class CronOpenings {
     private final Duration lasts;
     private final ZoneId zone;
 
-    /** Openings of a day that touch, by the wall clock: it opens first at one time, and for the last time at the other. */
+    /**
+     * A series of overlapping or adjacent openings within a day, given by the local start times of the first and the
+     * last.
+     */
     private record Run(LocalTime first, LocalTime last) {}
 
     CronOpenings(String cron, Duration lasts, ZoneId zone) {
@@ -61,11 +65,14 @@ final class CronOpenings {
                 .isPresent();
     }
 
-    /** In their order; the first may begin before the first instant, on the same day. */
+    /**
+     * Returns the openings between two instants in chronological order. The first may start before {@code since}, on
+     * the same day.
+     */
     List<Span> between(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();
         LocalDate last = LocalDate.ofInstant(until, zone);
-        // Which days there are is the same everywhere; here every day has a midnight.
+        // The matching dates are the same in every zone, and in UTC every day has a midnight.
         Optional<ZonedDateTime> day = days.nextExecution(
                 LocalDate.ofInstant(since, zone).atStartOfDay(ZoneOffset.UTC).minusNanos(1));
         while (day.isPresent() && !day.get().toLocalDate().isAfter(last)) {
@@ -87,7 +94,8 @@ final class CronOpenings {
                         day.atTime(run.last()).atZone(zone).toInstant().plus(lasts)));
             }
         } else {
-            // An hour that comes twice is taken as the one that follows the opening before.
+            // On a day with a clock change, continue from the previous execution, which decides how a repeated hour is
+            // read.
             ZonedDateTime before = times.lastExecution(begin).orElse(begin.minusNanos(1));
             addSkipped(openings, begin);
             openingsOf(times, before, end).forEach(from -> openings.add(opening(from)));
@@ -95,7 +103,7 @@ final class CronOpenings {
         }
     }
 
-    /** What would open in the hour that the day lacks, opens when the clock is put forward. */
+    /** Adds an opening at the moment when the clocks go forward, if the expression would fire in the skipped hour. */
     private void addSkipped(List<Span> openings, ZonedDateTime begin) {
         ZoneOffsetTransition change =
                 zone.getRules().nextTransition(begin.toInstant().minusNanos(1));

@@ -10,11 +10,11 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * A time in which clusters are left alone, whatever their windows say.
+ * A period in which the selected clusters must not be worked on, even during a window.
  *
- * @param from a date or a date and time of the wall clock, for example {@code 2026-12-24} or {@code 2026-12-24T18:00}
- * @param to the same; a date alone is in the freeze to its end
- * @param calendar the name of the calendar that it was made of; empty where somebody wrote it
+ * @param from the start as a local date or date-time, for example {@code 2026-12-24} or {@code 2026-12-24T18:00}
+ * @param to the end in the same format; a date includes that whole day
+ * @param calendar the calendar that the freeze was imported from, or empty if it was written by hand
  */
 public record Freeze(
         String name,
@@ -25,7 +25,7 @@ public record Freeze(
         Optional<String> reason,
         Optional<String> calendar) {
 
-    /** Throws {@link IllegalArgumentException} where its ends cannot be read or come in the wrong order. */
+    /** Throws {@link IllegalArgumentException} if the start or end is invalid, or if the end is not after the start. */
     public Freeze {
         timeZone = Optional.of(timeZone.orElse(Window.UNSAID));
         if (!begin(from).isBefore(end(to))) {

@@ -8,24 +8,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When a cluster may be worked on: in any of its windows, or always where it has none, and in none of its freezes.
+ * The times at which a cluster may be worked on: during any of its windows, or always if it has none, but never during
+ * one of its freezes.
  *
- * <p>Looks at most {@value #HORIZON_DAYS} days ahead. Spans are worked out when they are asked for, and kept.
+ * <p>Searches reach {@value #HORIZON_DAYS} days ahead. Open spans are computed on demand and cached.
  */
 public final class OpenTimes {
 
-    /** For clusters without windows and freezes. */
+    /** The open times of a cluster without windows or freezes. */
     public static final OpenTimes ALWAYS = new OpenTimes(List.of(), List.of());
 
     private static final int HORIZON_DAYS = 400;
-    /** No opening is longer. */
+    /** How far back to search for an opening that is still in progress. No opening lasts longer. */
     private static final Duration BACK = Duration.ofDays(9);
 
     private final List<Window> windows;
     private final List<Span> freezes;
     private volatile Known known;
 
-    /** The open spans that touch a stretch of time. */
+    /** The open spans that overlap the period from {@code since} to {@code until}. */
     private record Known(Instant since, Instant until, List<Span> open) {
         boolean covers(Instant from, Instant to) {
             return !from.isBefore(since) && !to.isAfter(until);
@@ -43,12 +44,18 @@ public final class OpenTimes {
                 : new Known(Instant.MAX, Instant.MIN, List.of());
     }
 
-    /** When the present opening ends, {@link Instant#MAX} where it never does; empty while it is closed. */
+    /**
+     * Returns when the current opening ends, which is {@link Instant#MAX} if it never does. The result is empty if the
+     * cluster is closed now.
+     */
     public Optional<Instant> closesAt(Instant now) {
         return openFrom(now, Duration.ofDays(1)).filter(span -> span.holds(now)).map(Span::to);
     }
 
-    /** The first instant, this one included, from which it stays open for so long; empty where that is not in sight. */
+    /**
+     * Returns the earliest instant, starting now, from which the cluster stays open for the given length. The result is
+     * empty if there is none within the horizon.
+     */
     public Optional<Instant> opensFor(Duration length, Instant now) {
         List<Span> spans = spans(now, Duration.ofDays(HORIZON_DAYS));
         for (int place = firstAfter(now, spans); place < spans.size(); place++) {
@@ -61,7 +68,7 @@ public final class OpenTimes {
         return Optional.empty();
     }
 
-    /** Whether it is open now and stays so for so long. */
+    /** Returns whether the cluster is open now and stays open for the given length. */
     public boolean isOpenFor(Duration length, Instant now) {
         return isAlways()
                 || closesAt(now)
@@ -80,7 +87,7 @@ public final class OpenTimes {
         return first < spans.size() ? Optional.of(spans.get(first)) : Optional.empty();
     }
 
-    /** The place of the first one that is not over yet. */
+    /** Returns the index of the first span that has not ended, by binary search. */
     private static int firstAfter(Instant now, List<Span> spans) {
         int low = 0;
         int high = spans.size();

@@ -3,7 +3,7 @@ package io.convoy.program.times;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A stretch of time; {@code to} is no more in it. */
+/** A period of time that includes {@code from} and excludes {@code to}. */
 public record Span(Instant from, Instant to) {
 
     boolean holds(Instant instant) {

@@ -5,7 +5,10 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 
-/** Wall clocks as windows mean them: a time that a night does not have, since the clock was put forward, is the moment of that. */
+/**
+ * Converts the local times of windows and freezes to instants. A time in a daylight saving gap maps to the moment when
+ * the clocks go forward.
+ */
 final class WallClock {
 
     private WallClock() {}

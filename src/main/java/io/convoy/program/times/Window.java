@@ -18,15 +18,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When clusters may be worked on, by the wall clock of their owner with its daylight saving. Written in one of three ways:
- * {@code days}, {@code from} and {@code to} (a {@code to} that is not after {@code from} is on the next day), or {@code cron}
- * (five fields as in Unix) and {@code lasts}; or as {@code spans}.
+ * A period in which clusters may be worked on, in local time with daylight saving. It has one of three forms:
  *
- * @param select which clusters it is for; all where it is absent. A cluster with several windows may be worked on in each
- * @param timeZone for example {@code Europe/Berlin}; where nobody has said it is UTC, and says so
- * @param days on which it opens; every day where it is empty
- * @param spans single openings by the wall clock, each as in {@code 2026-12-01T22:00/2026-12-02T04:00}
- * @param calendar the name of the calendar that it was made of; empty where somebody wrote it
+ * <ul>
+ * <li>{@code days}, {@code from} and {@code to}, where a {@code to} that is not after {@code from} means the next day
+ * <li>{@code cron}, a five-field Unix expression, and {@code lasts}
+ * <li>{@code spans}
+ * </ul>
+ *
+ * @param select the clusters that the window applies to, or empty for all; a cluster with several windows may be worked
+ *     on in any of them
+ * @param timeZone the zone, for example {@code Europe/Berlin}; if it is omitted, UTC is filled in
+ * @param days the days on which the window opens, or an empty set for every day
+ * @param spans individual openings in local time, such as {@code 2026-12-01T22:00/2026-12-02T04:00}
+ * @param calendar the calendar that the window was imported from, or empty if it was written by hand
  */
 public record Window(
         String name,
@@ -44,7 +49,7 @@ public record Window(
 
     public static final Duration LONGEST = Duration.ofDays(8);
 
-    /** Throws {@link IllegalArgumentException} where it is not written in one of the two ways. */
+    /** Throws {@link IllegalArgumentException} unless exactly one of the three forms is used. */
     public Window {
         days = Set.copyOf(days);
         timeZone = Optional.of(timeZone.orElse(UNSAID));
@@ -67,7 +72,7 @@ public record Window(
         }
     }
 
-    /** False for a cron expression whose day never comes, such as 31 February. */
+    /** Returns false for a cron expression that never fires, such as one for 31 February. */
     public boolean everOpens() {
         return cron.map(CronOpenings::everCome).orElse(true);
     }
@@ -80,7 +85,7 @@ public record Window(
         return timeZone.orElse(UNSAID);
     }
 
-    /** Its openings that begin from one instant to another, in their order. */
+    /** Returns the openings that start between two instants. */
     public List<Span> openings(Instant since, Instant until) {
         if (!spans.isEmpty()) {
             return bySpans(since, until);
@@ -122,7 +127,7 @@ public record Window(
         }
     }
 
-    /** One of a calendar's single openings. */
+    /** Creates a window from the individual openings of an imported calendar. */
     public static Window ofSpans(String name, Optional<Selector> select, ZoneId zone, List<String> spans) {
         return new Window(
                 name,

@@ -1,4 +1,4 @@
-/** When clusters may be worked on. Its doors are {@link Window} and {@link Freeze}. */
+/** Defines when clusters may be worked on. The main types are {@link Window} and {@link ChangeFreeze}. */
 @NullMarked
 package io.convoy.program.times;
 

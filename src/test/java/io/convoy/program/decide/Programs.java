@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Makes small programs and situations for tests; all their waves are started. */
+/** Creates small programs and situations for tests. All their waves are started. */
 public final class Programs {
 
     static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
@@ -27,7 +27,7 @@ public final class Programs {
         return Arrays.stream(names).map(name -> cluster(name, Map.of())).toList();
     }
 
-    /** One of three nodes in each dimension that is given. */
+    /** Returns a cluster of three nodes with the given value in each given dimension. */
     public static Subject cluster(String name, Map<Dimension, String> traits) {
         Map<Dimension, Set<String>> all = new HashMap<>();
         all.put(Dimension.FLEET, Set.of("fleet"));
@@ -39,7 +39,7 @@ public final class Programs {
         return Wave.of(name, Stream.of(clusters).map(ClusterName::new).toList());
     }
 
-    /** Every cluster waits, unless it is in {@code standings}. */
+    /** Returns a situation in which every cluster is waiting, unless {@code progressByCluster} has an entry for it. */
     static Situation situation(Roster roster, Map<String, ClusterProgress> standings, Hold... holds) {
         List<ClusterProgress> all = roster.members().stream()
                 .map(member ->
