@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What has to be so before nodes are discarded, whoever does that: their {@link Membership} knows nothing of them any more, and the
- * cluster does not differ from its plan in a way that nobody has accepted.
+ * Checks the preconditions for deleting nodes, whichever provisioner deletes them. The {@link NodeMembershipCheck} must
+ * confirm that the cluster no longer uses them, and the cluster must have no unaccepted drift from its plan.
  */
 @Singleton
 public class DiscardGuard {
@@ -30,14 +30,14 @@ public class DiscardGuard {
         this.changes = changes;
     }
 
-    /** What stands in the way at this very moment; empty when the nodes may go. */
+    /** Returns the outcome that currently prevents the step, or empty if its nodes may be deleted. */
     public Optional<Outcome> objection(RetireNodes step, StepContext context) {
         return first(step, each -> each.obstacle(context, step, step.nodes()))
                 .or(() -> difference(context))
                 .or(() -> first(step, each -> each.withdrawal(context, step, step.nodes())));
     }
 
-    /** What their cluster still has of some of the step's nodes. */
+    /** Returns an outcome if the cluster still uses any of the given nodes of the step. */
     Optional<Outcome> obstacle(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
         return first(step, each -> each.obstacle(context, step, nodes).or(() -> each.withdrawal(context, step, nodes)));
     }

@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Knows whether nodes still hold or decide anything in their cluster: such a node is never stopped for good, nor its disk
- * discarded, whoever retries. Each engine has one for its software.
+ * Checks whether nodes still hold data or a role in their cluster. Such nodes are never stopped permanently or deleted,
+ * even on a retry. Each engine implements this for its software.
  */
 public interface Membership {
 
-    /** Whether it knows clusters of this software. */
+    /** Returns whether this check handles clusters of the given software. */
     boolean knows(String software);
 
     /**
-     * What has to come before these nodes may be discarded, looked at in this very moment; empty when they hold nothing of their
-     * cluster any more. It may begin what lets them go.
+     * Reads the cluster and returns what must happen before these nodes may be deleted, or empty if they hold nothing
+     * any more. It may start the action that releases them.
      *
-     * @param step all of whose nodes are about to go
-     * @param nodes those of them that are asked about
+     * @param step the step, all of whose nodes are about to be deleted
+     * @param nodes the step's nodes to check
      */
     Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes);
 
     /**
-     * The same for what ends only with their processes: votes, and being given new data. It may stop them, keeping their disks, so it
-     * is asked only when nothing else stands in the way.
+     * Like {@link #findDeletionObstacle}, but for roles that end only with the process, such as voting or receiving new
+     * data. It may stop the nodes while keeping their disks, so it is called only if no other obstacle remains.
      */
     default Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         return Optional.empty();

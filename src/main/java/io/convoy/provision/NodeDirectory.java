@@ -8,17 +8,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Knows the nodes of clusters that a platform runs, whose addresses change with every restart, and how to log in to them. Asked where
- * the inventory names neither; a platform that does not answer is no error, and nothing is known then.
+ * Supplies the addresses and login of clusters that run on a platform such as Kubernetes, where addresses change with
+ * every restart. It is consulted if the inventory has neither. If the platform does not respond, the results are empty
+ * and no error is raised.
  */
 public interface NodeDirectory {
 
-    /** Where clients reach the cluster's nodes at the moment. */
+    /** Returns the current client endpoints of the cluster's nodes. */
     List<Endpoint> endpoints(Cluster cluster);
 
-    /** {@code user:password} of its superuser, looked up each time. */
+    /** Returns the superuser's login as {@code user:password}, reading it again on every call. */
     Optional<String> login(Cluster cluster);
 
-    /** A connection to a port on a node's own loopback; empty where the platform knows no node with this address. */
+    /**
+     * Opens a connection to a port on a node's loopback interface, or returns empty if the platform has no node with
+     * this address.
+     */
     Optional<Socket> forward(Cluster cluster, String address, int port) throws IOException;
 }

@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One node that a plan wants to exist, or to exist no more.
+ * The description of one node that a provisioner is to create, stop or delete.
  *
- * @param cluster the cluster that it belongs to
- * @param node its name, unique in the cluster; the provisioner recognises by it a node that it made before
- * @param address the address that it shall have, where the inventory already names one
+ * @param cluster the cluster that the node belongs to
+ * @param node the node's name, which is unique in the cluster and identifies it to the provisioner
+ * @param address the required address, if the inventory specifies one
  * @param software {@code cassandra}, {@code kafka}, {@code zookeeper} or {@code mirror-maker}
- * @param version of the software, for example {@code 5.0.9}
- * @param settings the software's own configuration keys, for example {@code cluster_name}, {@code seeds}, {@code num_tokens}; empty for
- *     a node that is to be stopped or deleted
- * @param ports on which it listens, by name
+ * @param version the software's version, for example {@code 5.0.9}
+ * @param settings the software's own configuration keys, such as {@code cluster_name} or {@code seeds}; empty for a
+ *     node that is to be stopped or deleted
+ * @param ports the ports on which the node listens, by name
  */
 public record NodeOrder(
         ClusterName cluster,
@@ -34,13 +34,16 @@ public record NodeOrder(
         Map<String, String> settings,
         Map<String, Integer> ports) {
 
-    /** The key of {@code settings} under which a node that its plan has numbered finds its number. */
+    /** The key in {@code settings} that holds the node's id, if its plan assigns one. */
     public static final String NUMBER = "node.id";
 
-    /** In the settings of a step, stands for the address of each of its nodes; for nothing where the inventory names none. */
+    /**
+     * A placeholder in a step's settings for each node's address. It expands to an empty string if the inventory has no
+     * address.
+     */
     public static final String ADDRESS = "${node.address}";
 
-    /** In the settings of a step, stands for the name of each of its nodes. */
+    /** A placeholder in a step's settings for each node's name. */
     public static final String NAME = "${node.name}";
 
     public NodeOrder {
@@ -48,7 +51,7 @@ public record NodeOrder(
         ports = Collections.unmodifiableMap(new TreeMap<>(ports));
     }
 
-    /** An order whose ports follow from its settings alone. */
+    /** Creates an order whose ports are derived from its settings alone. */
     public NodeOrder(
             ClusterName cluster,
             String node,
@@ -68,7 +71,7 @@ public record NodeOrder(
                 NodePorts.fromSettings(software, settings));
     }
 
-    /** The order for a node that a step provides. */
+    /** Creates the order for a node that a step provisions. */
     public static NodeOrder of(Cluster cluster, ProvisionNodes step, PlannedNode node) {
         Map<String, String> settings = step.settingsOf(node);
         settings.replaceAll((key, value) -> expand(value, node));
@@ -76,7 +79,7 @@ public record NodeOrder(
         return of(cluster, step, node, settings, NodePorts.configured(step.software(), settings));
     }
 
-    /** The order for a node that a step stops or deletes. */
+    /** Creates the order for a node that a step stops or deletes. */
     public static NodeOrder of(Cluster cluster, RetireNodes step, PlannedNode node) {
         ProvisionNodes unconfigured =
                 new ProvisionNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Map.of());
@@ -111,7 +114,7 @@ public record NodeOrder(
                 .replace(NAME, node.name());
     }
 
-    /** Where a node stands, and its machine type. */
+    /** The location and machine type of a node. */
     public record Placement(
             String datacenter,
             String rack,
@@ -119,7 +122,7 @@ public record NodeOrder(
             Optional<String> provider,
             Optional<String> region) {
 
-        /** A placement at an unknown provider. */
+        /** Creates a placement with an unknown provider and region. */
         public Placement(String datacenter, String rack, Optional<String> nodeSize) {
             this(datacenter, rack, nodeSize, Optional.empty(), Optional.empty());
         }

@@ -27,7 +27,7 @@ public final class NodePorts {
     public static final String STORAGE = "storage";
     public static final String JMX = "jmx";
 
-    /** ZooKeeper's client port, or the port of a broker whose listeners are not known by name. */
+    /** The name of ZooKeeper's client port, and of a broker's port if its listener names are unknown. */
     public static final String CLIENT = "client";
 
     public static final String QUORUM = "quorum";
@@ -38,7 +38,7 @@ public final class NodePorts {
 
     private static final Pattern LISTENER = Pattern.compile("\\s*([A-Za-z0-9_-]+)://.*:(\\d{1,5})\\s*");
 
-    /** {@code host:quorum:election[:role][;[host:]client]}. */
+    /** Matches a ZooKeeper server line of the form {@code host:quorum:election[:role][;[host:]client]}. */
     private static final Pattern MEMBER =
             Pattern.compile("(?:\\[.*?]|[^:]*):(\\d{1,5}):(\\d{1,5})(?::\\w+)?(?:;(?:.*:)?(\\d{1,5}))?");
 
@@ -78,7 +78,7 @@ public final class NodePorts {
                 .anyMatch(controller -> controller.name().equals(node.name()));
     }
 
-    /** The ports that these settings name explicitly. */
+    /** Returns the ports that the settings specify explicitly. */
     public static Map<String, Integer> configured(String software, Map<String, String> settings) {
         Map<String, Integer> ports = new TreeMap<>();
         switch (software) {
@@ -104,7 +104,9 @@ public final class NodePorts {
         return ports;
     }
 
-    /** Named listeners replace the guess at a single client port. */
+    /**
+     * Overrides assumed ports with known ones. Named Kafka listeners replace the assumed client and controller ports.
+     */
     static Map<String, Integer> overlay(Map<String, Integer> assumed, Map<String, Integer> known) {
         Map<String, Integer> ports = new TreeMap<>(assumed);
         if (!Set.of(CQL, STORAGE, JMX, QUORUM, ELECTION).containsAll(known.keySet())) {
@@ -125,7 +127,7 @@ public final class NodePorts {
         };
     }
 
-    /** The port of the node's own endpoint, or else the port of the first endpoint. */
+    /** Returns the port of the node's own endpoint, or else the port of the first endpoint. */
     private static Optional<Integer> portOf(PlannedNode node, List<Endpoint> endpoints) {
         return endpoints.stream()
                 .filter(endpoint -> node.address().equals(Optional.of(endpoint.host())))

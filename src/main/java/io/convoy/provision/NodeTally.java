@@ -16,7 +16,7 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Counts how far the nodes of one step are. */
+/** Collects the provisioning states of one step's nodes and turns them into the step's outcome. */
 final class NodeTally {
 
     private final Map<PlannedNode, ProvisionState> states = new LinkedHashMap<>();
@@ -25,7 +25,10 @@ final class NodeTally {
         states.put(node, state);
     }
 
-    /** Done when every node is in the wanted state, failed as soon as one says that it will not be. */
+    /**
+     * Returns done if every node is in the desired state, a retry if any node has failed, and otherwise a waiting
+     * outcome.
+     */
     Outcome outcome(Class<? extends ProvisionState> wanted, String verb, Duration askAgain) {
         String failures = failures();
         if (!failures.isEmpty()) {

@@ -4,9 +4,12 @@ import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.Step;
 import java.util.Optional;
 
-/** Tells which configuration a step gives to nodes that already exist, so that the operator can prepare the files in advance. */
+/**
+ * Supplies the configuration that a step gives to existing nodes, so that the operator can prepare the files in
+ * advance.
+ */
 public interface OrderSource {
 
-    /** The nodes that the step reconfigures, with their new settings; empty for any other step. */
+    /** Returns the nodes that the step reconfigures with their new settings, or empty for any other step. */
     Optional<ProvisionNodes> reconfiguration(Step step);
 }

@@ -7,7 +7,7 @@ import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedNode;
 import jakarta.inject.Singleton;
 
-/** Has every node of the step provided, all at once, until each is present. */
+/** Asks the provisioner for all nodes of the step in parallel, and polls until each is present. */
 @Singleton
 class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who makes nodes come up and go away. */
+/** The settings of the provisioners, which create and delete nodes. */
 @ConfigMapping(prefix = "convoy.provision")
 public interface ProvisionSettings {
 
@@ -18,31 +18,34 @@ public interface ProvisionSettings {
     /** The program of the command adapter with its fixed arguments. */
     Optional<List<String>> command();
 
-    /** The named provisioners. */
+    /** The provisioning programs, by name. */
     Map<String, Named> provisioners();
 
-    /** A program that clusters choose by its name. */
+    /** A provisioning program that clusters select by name. */
     interface Named {
 
         /** The program with its fixed arguments. */
         Optional<List<String>> command();
 
-        /** The program's whole environment: {@code NAME} passes a variable of the server on, {@code NAME=value} sets one. */
+        /**
+         * The program's entire environment. {@code NAME} passes on a variable of the server, and {@code NAME=value}
+         * sets one.
+         */
         Optional<List<String>> environment();
 
-        /** How long one call may take; {@link ProvisionSettings#commandTimeout} where empty. */
+        /** The timeout for one call. The default is {@link ProvisionSettings#commandTimeout}. */
         Optional<Duration> timeout();
     }
 
-    /** How long one call of the command may take. */
+    /** The timeout for one call of a provisioning program. */
     @WithDefault("30s")
     Duration commandTimeout();
 
-    /** How long the manual adapter tries to connect to a node's port. */
+    /** The timeout with which the manual provisioner connects to a node's port. */
     @WithDefault("2s")
     Duration connectTimeout();
 
-    /** How often a step asks again whether its nodes are there. */
+    /** The interval at which a step polls the provisioner for the state of its nodes. */
     @WithDefault("2s")
     Duration askAgain();
 }

@@ -1,35 +1,35 @@
 package io.convoy.provision;
 
-/** What a provisioner knows of one ordered node. */
+/** The state of one ordered node, as reported by a provisioner. */
 public sealed interface ProvisionState {
 
-    /** What the provisioner's program wrote to its standard error during this call; mostly empty. */
+    /** Returns what the provisioning program wrote to standard error during this call, which is usually nothing. */
     default String diagnostics() {
         return "";
     }
 
-    /** No such node: never made, or gone with its data. */
+    /** The node does not exist: it was never created, or it was deleted with its data. */
     record Absent(String diagnostics) implements ProvisionState {
         public Absent() {
             this("");
         }
     }
 
-    /** On its way up or down; ask again. */
+    /** The node is starting or stopping, so the caller should poll again. */
     record Underway(String detail, String diagnostics) implements ProvisionState {
         public Underway(String detail) {
             this(detail, "");
         }
     }
 
-    /** Its process runs under this address; whether it has joined its cluster is the cluster's to say. */
+    /** The node's process runs at this address. Only the cluster can confirm whether the node has joined it. */
     record Present(String address, String diagnostics) implements ProvisionState {
         public Present(String address) {
             this(address, "");
         }
     }
 
-    /** Not running, and not known to be deleted; {@link Provisioner#provide} starts it again. */
+    /** The node is not running and is not known to be deleted. {@link Provisioner#provide} starts it again. */
     record Stopped(String address, String diagnostics) implements ProvisionState {
         public Stopped(String address) {
             this(address, "");
@@ -37,17 +37,17 @@ public sealed interface ProvisionState {
     }
 
     /**
-     * The operator has to act.
+     * The operator must act.
      *
-     * @param instruction complete, because it may be all that the operator reads
-     * @param confirmable whether Convoy cannot observe the result, so that the operator has to confirm it
+     * @param instruction a self-contained instruction, because the operator may read nothing else
+     * @param confirmable whether the operator must confirm the result, because Convoy cannot observe it
      */
     record ActionRequired(String instruction, boolean confirmable) implements ProvisionState {}
 
     /**
-     * The provisioner reported an error, or could not be called.
+     * The provisioner reported an error or could not be called.
      *
-     * @param reason includes the program's standard error, after the first line, because only that line is logged
+     * @param reason the error; the program's standard error follows the first line, because only that line is logged
      */
     record Failed(String reason) implements ProvisionState {}
 }

@@ -1,25 +1,25 @@
 package io.convoy.provision;
 
 /**
- * Makes nodes come up and go away. Every call looks first, does at most the next missing piece and returns quickly; calling
- * one twice equals calling it once. A node's identity is (cluster, node name).
+ * Creates, stops and deletes nodes. Every call reads the current state, performs at most the next missing action and
+ * returns quickly, so all calls are idempotent. A node is identified by its cluster and name.
  */
 public interface Provisioner {
 
-    /** What is there now, changing nothing. */
+    /** Returns the node's current state without changing anything. */
     ProvisionState look(NodeOrder order);
 
-    /** Brings the node nearer to running. */
+    /** Performs the next action that is needed for the node to run. */
     ProvisionState provide(NodeOrder order);
 
-    /** Starts a stopped node on its data, with its configuration replaced by the order's. */
+    /** Starts a stopped node with its existing data, replacing its configuration with the order's. */
     default ProvisionState reconfigure(NodeOrder order) {
         return provide(order);
     }
 
-    /** Stops the node's process and keeps its data, for a node that a rollback may want again. */
+    /** Stops the node's process and keeps its data, which a rollback may need. */
     ProvisionState stop(NodeOrder order);
 
-    /** Stops the node and discards it with its data. */
+    /** Stops the node and deletes it with its data. */
     ProvisionState retire(NodeOrder order);
 }

@@ -23,7 +23,7 @@ public final class Provisioners {
     }
 
     /**
-     * The one that {@code target.provisioner} names, or else the server's default.
+     * Returns the provisioner that {@code target.provisioner} names, or else the server's default.
      *
      * @throws IllegalStateException if the server has no provisioner of that name
      */

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Has every node of the step discarded, until none is left.
+ * Asks the provisioner to delete every node of the step, and polls until none is left.
  *
- * <p>The guard is checked in each poll, and again before each running node: a node that its {@link Membership} still knows stays as it is, and all
- * nodes do while the cluster has an unaccepted difference from its plan. A node that is deleted by hand counts as gone only when it has
- * stopped and the operator has confirmed the deletion.
+ * <p>The guard is checked in each poll and again before each running node. A node that its {@link NodeMembershipCheck}
+ * reports as in use is left untouched, and so are all nodes while the cluster has unaccepted drift. A node that is
+ * deleted by hand counts as gone only when it has stopped and the operator has confirmed the deletion.
  */
 @Singleton
 class RetireNodesHandler implements StatelessHandler<RetireNodes> {
@@ -51,9 +51,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
                 tally.add(node, before);
                 continue;
             }
-            // A check may read every partition of the cluster. The one that has just passed is repeated only for a node
-            // that
-            // still runs and can have received data since.
+            // A check may read every partition of the cluster, so it is repeated only for a node that still runs and
+            // may have received data since.
             Optional<Outcome> obstacle = before instanceof ProvisionState.Stopped
                     ? Optional.empty()
                     : guard.obstacle(step, context, List.of(node));

@@ -15,16 +15,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The differences between the effective settings of new nodes and those that the source and the plan call for.
+ * Collects the differences between the effective settings of new nodes and those that the source and the plan require.
  *
- * <p>An engine reads the nodes, decides which keys are critical and records what it finds here. A critical difference loses data, opens
- * access or breaks clients, and stops the run. The values of secret settings are never recorded.
+ * <p>An engine reads the nodes, decides which keys are critical and records its results here. A critical difference
+ * could lose data, weaken security or break clients, and stops the run. The values of secret settings are never
+ * recorded.
  */
 public final class SettingsComparison {
 
     private static final Duration CHECK_AGAIN = Duration.ofSeconds(5);
 
-    /** Keeps a message readable when every node of a large cluster differs in many keys. */
+    /** The maximum number of listed differences, which keeps a message readable for a large cluster. */
     private static final int MOST_LISTED = 40;
 
     private record Mismatch(String key, String expected, String actual) {}
@@ -67,7 +68,10 @@ public final class SettingsComparison {
         return !critical.isEmpty();
     }
 
-    /** Blocked while there is a critical difference; otherwise done, with {@link #evidence}. */
+    /**
+     * Returns a blocked outcome if there is a critical difference, and otherwise a done outcome with the {@link
+     * #evidence}.
+     */
     public Outcome outcome() {
         if (!hasCriticalDifferences()) {
             return new Outcome.Done(evidence());
@@ -80,7 +84,7 @@ public final class SettingsComparison {
                 CHECK_AGAIN);
     }
 
-    /** What was compared, what differs and what was not checked. */
+    /** Returns lines that list what was compared, what differs and what was not checked. */
     public List<String> evidence() {
         List<String> lines = new ArrayList<>();
         if (!nodes.isEmpty()) {

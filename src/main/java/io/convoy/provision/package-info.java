@@ -1,4 +1,4 @@
-/** How nodes come up and go away: the {@code Provisioner} port and its adapters. */
+/** Creates and deletes nodes through the {@code Provisioner} interface and its implementations. */
 @NullMarked
 package io.convoy.provision;
 

@@ -18,13 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Plans nothing but the start of the new nodes and the deletion of the old ones. A node is any process that listens on {@link #PORT}. */
+/**
+ * Plans only the start of the new nodes and the deletion of the old ones. A node is any process that listens on {@link
+ * #PORT}.
+ */
 @Singleton
 public final class NodeSwapPlanner implements Planner {
 
     public static final int PORT = 18_583;
 
-    /** No engine guards the deletion of these. */
+    /** No Cassandra or Kafka guard checks the deletion of nodes with this software. */
     private static final String SOFTWARE = "mirror-maker";
 
     @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The step that discards nodes, as the server has it, with the parts that a test gives it. */
+/** Creates the server's real handler for deleting nodes, with the collaborators that a test supplies. */
 public final class Retirement {
 
     private Retirement() {}

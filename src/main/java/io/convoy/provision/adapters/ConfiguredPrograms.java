@@ -18,8 +18,9 @@ import org.eclipse.microprofile.config.Config;
 /**
  * Reads provisioning programs from the server's configuration.
  *
- * <p>It asks for each key by name instead of going through {@link ProvisionSettings#provisioners}: a mapping cannot tell from {@code
- * CONVOY_PROVISION_PROVISIONERS_GCP_EU_COMMAND} that the name is {@code gcp-eu}, and {@code convoy provisioner check} has no mappings.
+ * <p>It reads each key by name instead of using {@link ProvisionSettings#provisioners}. A config mapping cannot derive
+ * the name {@code gcp-eu} from {@code CONVOY_PROVISION_PROVISIONERS_GCP_EU_COMMAND}, and {@code convoy provisioner
+ * check} runs without mappings.
  */
 final class ConfiguredPrograms {
 
@@ -28,7 +29,7 @@ final class ConfiguredPrograms {
 
     private static final String PREFIX = "convoy.provision.";
 
-    /** A variable that a setting names as {@code env:NAME} or {@code ${NAME}}. */
+    /** Matches an environment variable that a setting refers to as {@code env:NAME} or {@code ${NAME}}. */
     private static final Pattern VARIABLE = Pattern.compile("(?:env:|\\$\\{)([A-Za-z_][A-Za-z0-9_]*)");
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -42,7 +43,7 @@ final class ConfiguredPrograms {
     }
 
     /**
-     * The program of this name.
+     * Returns the program with the given name.
      *
      * @throws IllegalStateException if none is configured; the message names the missing setting
      */

@@ -16,13 +16,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Tells the operator what to do, and observes the result on the node's ports.
+ * Gives the operator instructions and observes the result on the node's ports.
  *
- * <p>A closed port shows only that a node does not serve. It may still have its data, so this provisioner never reports it as absent.
+ * <p>A closed port shows only that a node is not serving. The node may still have its data, so this provisioner never
+ * reports it as absent.
  */
 final class ManualProvisioner implements Provisioner {
 
-    /** Servers log an error for each connection to these ports that does not speak their internal protocol. */
+    /**
+     * The ports that are never probed, because servers log an error for each connection that does not speak their
+     * internal protocol.
+     */
     private static final Set<String> INTERNAL_PORTS = Set.of(NodePorts.STORAGE, NodePorts.QUORUM, NodePorts.ELECTION);
 
     private final Duration connectTimeout;
@@ -31,7 +35,7 @@ final class ManualProvisioner implements Provisioner {
         this.connectTimeout = connectTimeout;
     }
 
-    /** A decommissioned Cassandra node closes every port but JMX, so JMX counts here. */
+    /** Probes the node's ports including JMX, because a decommissioned Cassandra node closes all the others. */
     @Override
     public ProvisionState look(NodeOrder order) {
         return probe(order, probedPorts(order, true));

@@ -14,14 +14,20 @@ final class ProgramEnvironment {
 
     private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(PASS|SECRET|TOKEN|KEY|CREDENTIAL).*");
 
-    /** Quarkus' settings hold the database's login, and options for the JVM may hold any setting. */
+    /**
+     * Matches variables that are never inherited. Quarkus settings hold the database login, and JVM options may hold
+     * any setting.
+     */
     private static final Pattern SERVER_SETTINGS =
             Pattern.compile("QUARKUS_.*|CONVOY_JAVA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 
-    /** These are no secrets, even where {@code convoy.secrets.environment} lets inventories name every variable. */
+    /**
+     * The variables that never count as secrets, even if {@code convoy.secrets.environment} lets inventories refer to
+     * every variable.
+     */
     private static final Set<String> BASIC = Set.of("PATH", "HOME", "USER", "LANG", "TZ", "TMPDIR");
 
-    /** Masking a shorter value would make the text unreadable. */
+    /** The minimum length of a masked value. Masking shorter values would make the text unreadable. */
     private static final int SHORTEST_MASKED = 4;
 
     private final Map<String, String> variables;
@@ -30,7 +36,10 @@ final class ProgramEnvironment {
         this.variables = Map.copyOf(variables);
     }
 
-    /** Only what is listed: {@code NAME} passes the server's variable on if it is set, and {@code NAME=value} sets one. */
+    /**
+     * Creates an environment with only the listed entries. {@code NAME} passes on the server's variable if it is set,
+     * and {@code NAME=value} sets one.
+     */
     static ProgramEnvironment listed(List<String> entries, Map<String, String> server) {
         Map<String, String> variables = new HashMap<>();
         for (String entry : entries) {
@@ -44,9 +53,10 @@ final class ProgramEnvironment {
     }
 
     /**
-     * The server's environment without Convoy's secrets.
+     * Returns the server's environment without Convoy's secrets.
      *
-     * @param isReadByConvoy whether a variable of this name may be named as a secret, by an inventory or by the server's configuration
+     * @param isReadByConvoy whether an inventory or the server's configuration may use a variable of this name as a
+     *     secret
      */
     static ProgramEnvironment inherited(Map<String, String> server, Predicate<String> isReadByConvoy) {
         Map<String, String> variables = new HashMap<>(server);

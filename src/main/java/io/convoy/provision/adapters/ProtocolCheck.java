@@ -40,7 +40,10 @@ public final class ProtocolCheck {
         this.report = report;
     }
 
-    /** An order for a node that no provisioner has made. Its address is on the loopback network, so that no real host is asked. */
+    /**
+     * Returns an order for a node that does not exist. Its address is on the loopback network, so that no real host is
+     * contacted.
+     */
     public static OrderDocument sampleOrder() {
         return OrderDocument.of(new NodeOrder(
                 new ClusterName("convoy-check"),
@@ -52,7 +55,7 @@ public final class ProtocolCheck {
                 Map.of("cluster_name", "convoy-check", "seeds", "127.255.255.254")));
     }
 
-    /** Reads an {@code order.json}. */
+    /** Reads an order from an {@code order.json} file. */
     public static OrderDocument readOrder(Path file) {
         try {
             return ProvisionerProgram.JSON
@@ -68,17 +71,20 @@ public final class ProtocolCheck {
         }
     }
 
-    /** Changes nothing. */
+    /**
+     * Checks that the {@code look} verb reports a missing node as absent and does not create it. This check changes
+     * nothing.
+     */
     public boolean checkLook() {
         return expect("look answers absent for a node that does not exist", program.call("look", order), Absent.class)
                 && expect("look has created nothing", program.call("look", order), Absent.class);
     }
 
     /**
-     * Creates the node, stops it, starts it again and deletes it. A node that exists already is never touched.
+     * Creates the node, stops it, starts it again and deletes it. A node that already exists is never touched.
      *
-     * @param limit for reaching each state
-     * @param pause waits between two calls
+     * @param timeout the time allowed for reaching each state
+     * @param pause the action that waits between two calls
      */
     public boolean checkLifecycle(Duration limit, Clock clock, Runnable pause) {
         if (!checkLook()) {
@@ -91,7 +97,7 @@ public final class ProtocolCheck {
                 new Transition("provide", Present.class),
                 new Transition("retire", Absent.class));
         for (Transition next : transitions) {
-            // A run, too, sends no configuration when it stops or deletes a node.
+            // Like a real run, send no configuration when stopping or deleting a node.
             OrderDocument sent = next.verb().equals("provide") ? order : order.withoutConfiguration();
             Instant deadline = clock.instant().plus(limit);
             ProvisionState state = program.call(next.verb(), sent);

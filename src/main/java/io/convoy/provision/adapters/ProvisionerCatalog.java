@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
-/** Selects each cluster's provisioner, and reports at planning if it cannot work. */
+/** Selects each cluster's provisioner, and adds a blocking finding to a plan if that provisioner cannot work. */
 @Singleton
 class ProvisionerCatalog implements PlanCheck {
 

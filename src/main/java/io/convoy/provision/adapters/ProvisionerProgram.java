@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Calls a provisioning program as {@code docs/provisioning.md} describes: {@code PROGRAM VERB}, the order on standard input, the state on
- * standard output.
+ * Calls a provisioning program as {@code PROGRAM VERB}, with the order on standard input and the state on standard
+ * output. {@code docs/provisioning.md} describes the protocol.
  *
  * @param command the program with its fixed arguments
- * @param timeout for one call
+ * @param timeout the limit for one call
  */
 record ProvisionerProgram(List<String> command, ProgramEnvironment environment, Duration timeout)
         implements Provisioner {
@@ -59,8 +59,8 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
     }
 
     ProvisionState call(String verb, OrderDocument order) {
-        // Files instead of pipes: a background job that inherits a pipe would keep it open after the program has
-        // answered.
+        // Use files instead of pipes, because a background job that inherits a pipe would keep it open after the
+        // program exits.
         List<Path> files = new ArrayList<>();
         try {
             for (String stream : List.of("order", "answer", "error")) {

@@ -1,4 +1,7 @@
-/** The provisioners: an operator who acts by hand, or a program. Begin with {@code ProvisionerCatalog}. */
+/**
+ * The provisioner implementations: a manual one for operators, and one that calls a program. The entry point is {@code
+ * ProvisionerCatalog}.
+ */
 @NullMarked
 package io.convoy.provision.adapters;
 

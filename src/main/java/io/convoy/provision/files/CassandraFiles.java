@@ -61,7 +61,9 @@ final class CassandraFiles {
         return yaml.toString();
     }
 
-    /** Uses the lists of Cassandra's own template, which tools that edit the seeds expect. */
+    /**
+     * Writes the seed provider in the list syntax of Cassandra's own template, which tools that edit the seeds expect.
+     */
     private static void writeSeedProvider(StringBuilder yaml, Mapping provider) {
         yaml.append(SEED_PROVIDER + ":\n");
         String dash = "  - ";
@@ -119,7 +121,10 @@ final class CassandraFiles {
         private final Map<String, Mapping> children = new TreeMap<>();
         private String value = "";
 
-        /** A memtable configuration must follow the one from which it inherits. */
+        /**
+         * Counts the configurations from which a child inherits. A memtable configuration must be written after its
+         * parent.
+         */
         int countAncestors(Mapping child) {
             int ancestors = 0;
             Mapping parent = child.children.get("inherits");

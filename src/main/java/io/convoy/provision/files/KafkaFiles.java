@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /** Renders the files of a Kafka broker, a controller or a MirrorMaker worker. */
 final class KafkaFiles {
 
-    /** Kafka's own default is below {@code /tmp}, which many systems empty at every boot. */
+    /** The default log directory. Kafka's own default is below {@code /tmp}, which many systems empty at every boot. */
     private static final String DEFAULT_LOG_DIRECTORY = "/var/lib/kafka/data";
 
     private static final String CLUSTER_ID = "cluster.id";
@@ -34,7 +34,7 @@ final class KafkaFiles {
         Map<String, String> properties = new TreeMap<>(settings);
         properties.remove(CLUSTER_ID);
         properties.remove(INITIAL_CONTROLLERS);
-        // Plans of earlier releases say "no rack" with an empty value, which Kafka would take for a rack.
+        // Plans of earlier releases express "no rack" as an empty value, which Kafka would treat as a rack name.
         properties.remove("broker.rack", "");
         if (isOnZooKeeper(settings)) {
             // Before 3.1 a broker in ZooKeeper mode ignores node.id and generates an id.

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The configuration files with which a stock server starts as its order says. */
+/** Renders the configuration files with which an unmodified server starts as its order specifies. */
 public final class NodeFiles {
 
     private NodeFiles() {}
 
-    /** The text of each file, by its name; none for an order that only stops or deletes a node. */
+    /** Returns the content of each file by name. The map is empty for an order that only stops or deletes a node. */
     public static Map<String, String> of(NodeOrder order) {
         if (Set.of(NodeOrder.NUMBER).containsAll(order.settings().keySet())) {
             return Map.of();

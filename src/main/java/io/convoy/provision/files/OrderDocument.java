@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * An order as scripts and operators get it. The field names are part of the provisioner protocol.
+ * The JSON form of an order, as scripts and operators receive it. The field names are part of the provisioner protocol.
  *
- * @param secrets the references in {@code settings} and {@code files}, which must be resolved on the node
- * @param files the text of each configuration file, by its name
+ * @param secrets the secret references in {@code settings} and {@code files}, which must be resolved on the node
+ * @param files the content of each configuration file, by name
  */
 public record OrderDocument(
         String cluster,
@@ -48,7 +48,7 @@ public record OrderDocument(
                 files);
     }
 
-    /** The same order for stopping or deleting its node, which carries no configuration. */
+    /** Returns a copy without configuration, for stopping or deleting the node. */
     public OrderDocument withoutConfiguration() {
         Map<String, String> number = new TreeMap<>(settings);
         number.keySet().retainAll(Set.of(NodeOrder.NUMBER));

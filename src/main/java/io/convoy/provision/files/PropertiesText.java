@@ -9,7 +9,7 @@ final class PropertiesText {
 
     private PropertiesText() {}
 
-    /** One line for each setting, sorted by key. */
+    /** Returns one line per setting, sorted by key. */
     static String of(Map<String, String> settings) {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(settings).forEach((key, value) -> text.append(escape(key).replaceAll("[ =:#!]", "\\\\$0"))

@@ -4,12 +4,12 @@ import io.convoy.provision.NodeOrder;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Renders {@code zoo.cfg}, and the {@code myid} that belongs into the data directory. */
+/** Renders {@code zoo.cfg} and the {@code myid} file, which belongs in the data directory. */
 final class ZooKeeperFiles {
 
     /**
-     * What a member of a quorum needs in order to start. Plans leave the directory to {@code target.settings}, and plans of earlier
-     * releases name none of these.
+     * Defaults for the settings that a quorum member needs in order to start. Plans leave the directory to {@code
+     * target.settings}, and plans of earlier releases set none of these.
      */
     private static final Map<String, String> REQUIRED = Map.of(
             "dataDir", "/var/lib/zookeeper",

@@ -1,4 +1,4 @@
-/** Renders orders as configuration files and as JSON. Begin with {@code NodeFiles}. */
+/** Renders orders as configuration files and as JSON. The entry point is {@code NodeFiles}. */
 @NullMarked
 package io.convoy.provision.files;
 

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The orders for a cluster's new nodes, exactly as its provisioner gets them. */
+/** Lists the orders for a cluster's new nodes, exactly as its provisioner receives them. */
 @ApplicationScoped
 public class PlanOrders {
 
@@ -37,7 +37,9 @@ public class PlanOrders {
      */
     public record PlannedOrder(PlanRevision plan, StepId step, boolean reconfigures, NodeOrder order) {}
 
-    /** The orders of the plan that the cluster's run follows, or else of its newest plan, in the order of the steps. */
+    /**
+     * Returns the orders of the plan that the cluster's active run follows, or else of its newest plan, in step order.
+     */
     public List<PlannedOrder> of(Cluster cluster) {
         PlanRevision plan = runs.latest(cluster.name())
                 .filter(run -> !run.state().isFinal())

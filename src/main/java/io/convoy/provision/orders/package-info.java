@@ -1,4 +1,4 @@
-/** Lists the orders that a plan gives to its provisioner. Begin with {@code PlanOrders}. */
+/** Lists the orders that a plan gives to its provisioner. The entry point is {@code PlanOrders}. */
 @NullMarked
 package io.convoy.provision.orders;
 
