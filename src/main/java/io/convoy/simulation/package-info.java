@@ -1,6 +1,7 @@
 /**
- * Runs a program on a virtual clock: the same admission, the same run states, sampled durations and injected failures. What
- * comes of it answers when the program ends, who waits for whom, and what a limit costs. Knows no framework.
+ * Simulates a program on a virtual clock, with the real admission logic and run states, sampled durations and injected
+ * failures. The results show when the program ends, which clusters wait for which, and what each limit costs. The
+ * package uses no framework.
  */
 @NullMarked
 package io.convoy.simulation;

@@ -24,7 +24,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The acts that the real server would have written into its audit log, so that one checker reads both. */
+/**
+ * Records the audit entries that the real server would have written, so that the same history check can verify real and
+ * simulated programs.
+ */
 final class AuditTrail implements Chronicle {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,7 +37,11 @@ final class AuditTrail implements Chronicle {
     private final List<AuditAct> acts = new ArrayList<>();
     private final Map<Member, String> plans = new HashMap<>();
 
-    /** @param tempo of the program that is simulated */
+    /**
+     * Creates an empty log.
+     *
+     * @param calibration the duration calibration of the simulated program
+     */
     AuditTrail(Roster roster, DurationCalibration tempo) {
         this.roster = roster;
         this.tempo = tempo;

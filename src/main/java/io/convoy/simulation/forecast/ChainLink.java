@@ -4,8 +4,9 @@ import io.convoy.base.ClusterName;
 import java.time.Instant;
 
 /**
- * One cluster of the critical chain.
+ * One cluster on the critical chain.
  *
- * @param waitedFor what delayed its start last, and which cluster let go of it: the one before it in the chain
+ * @param waitedFor the last thing that delayed the cluster's start, and the previous cluster in the chain, whose end
+ *     removed that delay
  */
 public record ChainLink(ClusterName cluster, Instant start, Instant end, String waitedFor) {}

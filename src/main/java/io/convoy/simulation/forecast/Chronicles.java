@@ -12,7 +12,7 @@ import io.convoy.simulation.run.Journey;
 import java.time.Instant;
 import java.util.List;
 
-/** Several that are told the same. */
+/** Forwards every simulation event to several listeners. */
 record Chronicles(List<Chronicle> all) implements Chronicle {
 
     @Override

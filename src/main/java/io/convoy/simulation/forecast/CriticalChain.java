@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Who waited for whom: from the cluster that ended last back to the program's begin. */
+/**
+ * Finds the critical chain of a simulated program by tracing which cluster waited for which, from the cluster that
+ * ended last back to the start.
+ */
 final class CriticalChain {
 
     private final Simulated simulated;
@@ -27,7 +30,7 @@ final class CriticalChain {
         this.diary = diary;
     }
 
-    /** In the order of time. */
+    /** Returns the critical chain in chronological order. */
     static List<ChainLink> of(Simulated simulated, Diary diary) {
         return new CriticalChain(simulated, diary).walk();
     }
@@ -53,7 +56,7 @@ final class CriticalChain {
 
     private record Cause(Member member, String words) {}
 
-    /** From the last thing that delayed it back to one that some cluster's end did away with. */
+    /** Searches a cluster's delays, latest first, for one that ended because another cluster finished. */
     private Optional<Cause> cause(Member member, Instant start) {
         List<Diary.Delay> delays = diary.delays(member).stream()
                 .filter(delay -> delay.since().isBefore(start))
@@ -72,7 +75,7 @@ final class CriticalChain {
 
     private Optional<Member> culprit(Member waiting, WithholdReason keeper, Instant at) {
         if (keeper instanceof WithholdReason.Closed) {
-            // Nobody's end opens a window, also where one happens to fall on its opening.
+            // A window opens by the clock, even if another cluster happens to end at the same instant.
             return Optional.empty();
         }
         Stream<Member> candidates = keeper instanceof WithholdReason.AtLimit limit

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what delayed each cluster's start, and when it was at which step. */
+/** Records what delayed each cluster's start in a simulation, and when each cluster was at which step. */
 final class Diary implements Chronicle {
 
-    /** What kept a cluster from some instant on. */
+    /** A reason that withheld a cluster from the given instant on. */
     record Delay(Instant since, WithholdReason keeper) {}
 
     private final Map<Member, List<Delay>> delays = new HashMap<>();
@@ -34,7 +34,7 @@ final class Diary implements Chronicle {
         return stretches.getOrDefault(member, List.of());
     }
 
-    /** What keeps each cluster that never ended. */
+    /** Returns the last withhold reason of each cluster that never finished, by cluster name. */
     Map<String, String> left(Simulated outcome) {
         Map<String, String> left = new TreeMap<>();
         for (Member member : outcome.left()) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The course of a program in which every step takes what is expected.
+ * The simulated schedule of a program in which every step takes its expected time.
  *
- * @param chain who waits for whom, from its begin to its end
- * @param left what keeps each cluster that never ends, for ever
- * @param cutovers when the clients of each cluster that has yet to change over do
- * @param pointsOfNoReturn when each cluster passes its own, if it has one and has not passed it
+ * @param criticalChain the clusters that wait for each other from the program's start to its end
+ * @param unfinishedReasons what permanently blocks each cluster that never finishes
+ * @param cutovers the client cutover time of each cluster whose cutover is still ahead
+ * @param pointsOfNoReturn when each cluster passes its point of no return, if that is still ahead
  */
 public record Expectation(
         Simulated course,

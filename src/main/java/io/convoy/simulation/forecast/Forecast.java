@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * When a program is likely to end, by many simulated ones, each with chances of its own.
+ * A forecast of when a program ends, computed from many simulations with different random draws.
  *
  * @param waves when each wave ends
- * @param starts when each cluster that has not started yet does
- * @param ends when the move of each cluster that has not ended yet does
- * @param unfinished in how many of the simulated programs some cluster never ended
+ * @param starts when each cluster starts
+ * @param ends when each cluster's migration ends
+ * @param unfinishedCount the number of simulations in which some cluster never finished
  */
 public record Forecast(
         Percentiles end,
@@ -33,15 +33,18 @@ public record Forecast(
         int runs,
         int unfinished) {
 
-    /** Of a running program. People are taken to start what waits for them, and to let go of holds within a day. */
+    /**
+     * Forecasts a program that is in progress. It assumes that operators approve and start whatever waits for them, and
+     * release open-ended holds within a day.
+     */
     public static Forecast of(Roster roster, Situation now, List<StepSchedule> courses, int runs, long seed) {
         return of(Scenario.running(roster, now, courses, Odds.USUAL), runs, seed, () -> {});
     }
 
     /**
-     * Of any scenario.
+     * Forecasts a scenario.
      *
-     * @param progress told after each simulated program, by any of several threads
+     * @param progressCallback called after each simulation, possibly from several threads
      */
     public static Forecast of(Scenario scenario, int runs, long seed, Runnable progress) {
         Simulated[] outcomes = new Simulated[runs];

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a limit, or another rule of the program, costs: how much sooner the program would end without it, where every step takes
- * what is expected.
+ * The cost of a limit or another rule of the program, assuming that every step takes its expected time.
+ *
+ * @param what the name of the rule
+ * @param sooner how much earlier the program would end without the rule
  */
 public record LimitCost(String what, Duration sooner) {
 
@@ -21,9 +23,9 @@ public record LimitCost(String what, Duration sooner) {
     private record Variant(String what, Program program) {}
 
     /**
-     * The most expensive first.
+     * Returns the cost of each rule, most expensive first.
      *
-     * @param ends how long a program takes
+     * @param durationOf computes how long a program takes
      */
     public static List<LimitCost> of(Program program, Function<Program, Duration> ends) {
         Duration now = ends.apply(program);

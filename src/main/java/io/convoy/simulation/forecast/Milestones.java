@@ -10,10 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Keeps when each cluster's clients change over, and when it passes its point of no return. */
+/** Records when each simulated cluster starts its client cutover, and when it passes its point of no return. */
 final class Milestones implements Chronicle {
 
-    /** Chapters of plans, and steps of clusters without one, in which clients change from the old side to the new one. */
+    /**
+     * The plan phases in which clients move from the source to the target. For a cluster without a plan, these are step
+     * names.
+     */
     private static final Set<String> CUTOVERS = Set.of("cutover", "consumers", "producers", "move-controllers");
 
     private final Map<ClusterName, Instant> cutovers = new LinkedHashMap<>();

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who comes first: the longer a cluster moves, the more it takes of limits that are in demand, and the narrower its windows, the
- * sooner. A priority rule of list scheduling (Kolisch 1996).
+ * A priority rule for list scheduling (Kolisch 1996). A cluster goes earlier the longer its migration takes, the more
+ * it uses of contended limits, and if windows restrict it.
  *
- * @param taking how much it counts what is taken of limits, 0 for not at all
- * @param demand how much more a limit counts that many want
- * @param windowed how many times longer a cluster with windows or freezes is taken to move
+ * @param shareExponent the weight of a cluster's share of the limits; 0 ignores it
+ * @param demandExponent how much more a limit counts if demand for it is high
+ * @param windowFactor the factor applied to the duration of a cluster with windows or freezes
  */
 record OrderRule(double taking, double demand, double windowed) {
 
@@ -29,7 +29,7 @@ record OrderRule(double taking, double demand, double windowed) {
         return rules;
     }
 
-    /** Of each member, in the roster's order; the highest comes first. */
+    /** Returns the priority of each cluster, in roster order. The highest priority goes first. */
     double[] priorities(Roster roster) {
         Map<String, Double> wanted = wanted(roster);
         double most = wanted.values().stream().mapToDouble(work -> work).max().orElse(1);
@@ -46,7 +46,7 @@ record OrderRule(double taking, double demand, double windowed) {
                 .sum();
     }
 
-    /** How long each limit would be taken wholly, if nothing else kept anybody. */
+    /** Returns for how many seconds each limit would be fully used if nothing else delayed any cluster. */
     private static Map<String, Double> wanted(Roster roster) {
         Map<String, Double> wanted = new HashMap<>();
         for (Member member : roster.members()) {

@@ -19,9 +19,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * Seeks the order of clusters within their waves in which a program ends soonest, every step taking what is expected: simulates
- * it in the orders of {@link OrderRule}, then brings clusters forward, in the best of them, that are among the last to end.
- * What it finds never ends later than the program as it was; pilots stay pilots. The same program gives the same words.
+ * Searches for the order of clusters within their waves that ends a program earliest, assuming expected step durations.
+ * It simulates the order of each {@link PriorityRule}, and then tries to improve the best one by moving late clusters
+ * forward. The result never ends later than the original program, and pilots remain pilots. The search is
+ * deterministic.
  */
 public final class OrderSearch {
 
@@ -45,7 +46,10 @@ public final class OrderSearch {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The program with each wave's clusters named one by one, or as it was where no order is better. */
+    /**
+     * Returns the program with each wave's clusters listed in the best order found, or the original program if every
+     * other order is worse.
+     */
     public static Program soonest(Program program, List<Subject> fleet, Instant from) {
         OrderSearch search = new OrderSearch(program, fleet, from);
         search.go();

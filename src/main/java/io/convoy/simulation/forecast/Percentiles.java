@@ -3,10 +3,13 @@ package io.convoy.simulation.forecast;
 import java.time.Instant;
 import java.util.Arrays;
 
-/** When something will have happened with a probability of 50, 80 and 90 %; {@link Instant#MAX} where it may never. */
+/**
+ * The times by which an event will have happened with a probability of 50, 80 and 90 %. {@link Instant#MAX} means that
+ * it may never happen.
+ */
 public record Percentiles(Instant p50, Instant p80, Instant p90) {
 
-    /** Of as many outcomes, in seconds since 1970; {@link Long#MAX_VALUE} for one that never came. */
+    /** Computes the percentiles of simulated times. {@link Long#MAX_VALUE} represents an event that never happened. */
     static Percentiles of(long[] seconds) {
         long[] sorted = seconds.clone();
         Arrays.sort(sorted);

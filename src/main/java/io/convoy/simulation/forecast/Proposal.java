@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A program for a fleet of which nobody has written one yet, for a person to edit: a few small pilots, then waves of equal risk,
- * the small and unimportant ones first; clusters of one ZooKeeper stay together and move one after the other.
+ * Proposes a first program for a fleet, for an operator to edit. It starts with a few small pilots, followed by waves
+ * of equal risk with the small and less important clusters first. Clusters that share a ZooKeeper ensemble stay in one
+ * wave and migrate one at a time.
  */
 public final class Proposal {
 
@@ -30,7 +31,7 @@ public final class Proposal {
 
     private Proposal() {}
 
-    /** Clusters that move together, and what is at stake. */
+    /** The clusters that must be in the same wave. Their risk is their total number of nodes. */
     private record Group(List<Subject> clusters) {
         boolean isImportant() {
             return clusters.stream().anyMatch(cluster -> cluster.traits().in(Dimension.TIER).stream()
@@ -70,7 +71,7 @@ public final class Proposal {
         return byZooKeeper.values().stream().map(Group::new).toList();
     }
 
-    /** The first of each kind, which are taken away from the rest. */
+    /** Removes the first single-cluster groups of each kind from the list, and returns their clusters as pilots. */
     private static List<Subject> pilots(List<Group> groups) {
         List<Subject> pilots = new ArrayList<>();
         for (String kind : List.of("kafka", "cassandra")) {

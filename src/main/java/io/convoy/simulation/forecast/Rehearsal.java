@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One simulated program in full.
+ * One simulation of a program with all its details.
  *
- * @param acts what the server would have written into its audit log
- * @param chain from the program's begin to its end
- * @param left what keeps each cluster that never ended, for ever
+ * @param auditActions the entries that the server would have written to its audit log
+ * @param criticalChain the critical chain from the program's start to its end
+ * @param unfinishedReasons what permanently blocks each cluster that never finished
  */
 public record Rehearsal(
         Simulated outcome,

@@ -11,14 +11,17 @@ import io.convoy.program.form.ProgramForm;
 import io.convoy.program.model.Program;
 import java.util.List;
 
-/** A program with one thing changed, as in {@code limits.clusters=12} or {@code waves.0.clusterSoak=P1D} or {@code freezes=[]}. */
+/**
+ * Applies a single what-if change to a program, such as {@code limits.clusters=12}, {@code waves.0.clusterSoak=P1D} or
+ * {@code freezes=[]}.
+ */
 public final class WhatIf {
 
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private WhatIf() {}
 
-    /** Throws a refusal where the change is not understood, or makes something that is not a program. */
+    /** Returns the changed program. Throws if the change cannot be parsed or the result is not a valid program. */
     public static Program changed(Program program, String change) {
         int sign = change.indexOf('=');
         if (sign < 1) {
@@ -53,7 +56,7 @@ public final class WhatIf {
         }
     }
 
-    /** What is not written yet is made, except in a list. */
+    /** Returns the named child. A missing object field is created, but a missing list element is an error. */
     private static JsonNode child(JsonNode at, String name, String change) {
         if (at instanceof ArrayNode list) {
             if (!name.matches("\\d{1,4}") || Integer.parseInt(name) >= list.size()) {

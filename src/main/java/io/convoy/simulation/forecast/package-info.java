@@ -1,6 +1,6 @@
 /**
- * What many simulations say: when it ends, what holds it up, which order is better. Its doors are {@link ChainLink}
- * and {@link Forecast}.
+ * Derives forecasts from simulations: when a program ends, what delays it, and which order is faster. Start with {@link
+ * ChainLink} and {@link MonteCarloForecast}.
  */
 @NullMarked
 package io.convoy.simulation.forecast;

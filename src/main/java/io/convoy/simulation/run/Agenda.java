@@ -3,7 +3,10 @@ package io.convoy.simulation.run;
 import java.time.Instant;
 import java.util.PriorityQueue;
 
-/** The virtual clock and what happens when: by the second, and within one in the order in which it was arranged. */
+/**
+ * The virtual clock and event queue of a simulation. Events run in order of their second, and within a second in the
+ * order in which they were scheduled.
+ */
 final class Agenda {
 
     static final long NEVER = Long.MAX_VALUE;
@@ -26,7 +29,7 @@ final class Agenda {
         now = Instant.ofEpochSecond(second);
     }
 
-    /** The first full second that is not before the instant. */
+    /** Rounds an instant up to a whole epoch second. */
     static long secondOf(Instant instant) {
         return instant.getNano() == 0 ? instant.getEpochSecond() : instant.getEpochSecond() + 1;
     }
@@ -52,7 +55,7 @@ final class Agenda {
         return first == null ? NEVER : first.at();
     }
 
-    /** Sets the clock and carries out what is due, and what that arranges for the same second. */
+    /** Sets the clock and runs all due events, including those that they schedule for the same second. */
     void goTo(long when) {
         second = when;
         now = Instant.ofEpochSecond(when);

@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * The draws of one simulated program. Each draw has a source of its own, of the seed and of what it is for: so a step takes the
- * same in two programs that differ in a limit only, whatever the order in which things happen.
+ * The random draws of one simulation. Each draw has its own generator, derived from the seed and the draw's purpose. A
+ * step therefore takes the same time in two programs that differ only in a limit, regardless of the order of events.
  */
 final class Chance {
 
@@ -25,7 +25,7 @@ final class Chance {
         this.tempo = odds.tempo().median() * Math.exp(spread * source(-1, 0, 0).nextGaussian());
     }
 
-    /** What becomes of one attempt at a step. */
+    /** The duration and result of one attempt at a step. */
     record Draw(long seconds, boolean fails) {}
 
     Draw leg(int place, int step, int attempt, Leg leg, Duration elapsed) {
@@ -36,7 +36,9 @@ final class Chance {
         return new Draw(fails ? (long) (seconds * source.nextDouble()) : seconds, fails);
     }
 
-    /** What a step takes that has taken so long already: drawn from those durations that are longer. */
+    /**
+     * Draws a step's total duration from a log-normal distribution, conditional on it being at least the elapsed time.
+     */
     private long taken(Leg leg, Duration elapsed, SplittableRandom source) {
         double median = leg.expected().toSeconds() * tempo;
         if (!odds.spread()) {
@@ -52,7 +54,7 @@ final class Chance {
         return elapsed.toSeconds() * 11 / 10;
     }
 
-    /** What the scheduler reckons with before it begins a step that may not be interrupted. */
+    /** Returns the duration that admission assumes before it starts an uninterruptible step. */
     Duration longest(Leg leg) {
         return odds.tempo().longest(leg.expected());
     }
@@ -66,7 +68,7 @@ final class Chance {
                 < odds.troubles().turningBack();
     }
 
-    /** What people take to act on something, in seconds. */
+    /** Draws the time that an operator takes to react, in seconds. */
     long reaction(int place, int occasion) {
         return reaction(odds.troubles().reaction(), place, occasion);
     }

@@ -10,10 +10,10 @@ import io.convoy.program.model.Member;
 import java.time.Instant;
 import java.util.List;
 
-/** Who is told what happens in a simulated program. */
+/** Receives the events of a simulated program. */
 public interface Chronicle {
 
-    /** For programs of which only the end matters. */
+    /** A listener that ignores all events, for simulations of which only the result is needed. */
     Chronicle SILENT = new Chronicle() {};
 
     default void program(Instant at) {}
@@ -24,14 +24,14 @@ public interface Chronicle {
 
     default void released(Instant at, HoldScope scope) {}
 
-    /** {@code plan.approved}, {@code cluster.retried} or {@code cluster.skipped}. */
+    /** Called for the audit actions {@code plan.approved}, {@code cluster.retried} and {@code cluster.skipped}. */
     default void cluster(Instant at, Member member, String act) {}
 
-    /** An act of a run, in the words of the audit; told before the run goes on to its next state. */
+    /** Called for each audit action of a run. For step actions, it is called before the run enters its next state. */
     default void run(Instant at, Journey journey, String act, Actor by) {}
 
     default void decided(Instant at, List<Decision> decisions) {}
 
-    /** Everything that happens at an instant has happened. */
+    /** Called after all events of one instant have been processed. */
     default void settled(Situation situation) {}
 }

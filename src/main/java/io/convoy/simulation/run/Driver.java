@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Drives simulated runs from step to step, as far as {@link StepAdmission} lets them. */
+/** Advances simulated runs from step to step, as far as {@link StepAdmission} allows. */
 public final class Driver {
 
     public static final Actor PERSON = new Actor("simulated-operator");
@@ -37,7 +37,7 @@ public final class Driver {
         this.chronicle = chronicle;
     }
 
-    /** Takes up a run that has begun before the simulation. */
+    /** Continues a run that started before the simulation. */
     void takeUp(Journey journey) {
         if (stage.of(journey.member).needsAttention()) {
             journey.moveTo(journey.active().gaveUp("It needed attention when the simulation began"));
@@ -48,7 +48,7 @@ public final class Driver {
         work(journey);
     }
 
-    /** Begins the run's next step, or ends the one whose work is over, if it may. */
+    /** Starts the run's next step, or ends the step whose work is over, if admission allows it. */
     void goOn(Journey journey) {
         withheld.remove(journey);
         if (!journey.state().isDriven() || journey.work() == Work.UNDER_WAY) {
@@ -64,7 +64,7 @@ public final class Driver {
         }
     }
 
-    /** Asks again for those that were withheld. */
+    /** Checks admission again for all withheld runs. */
     void askAgain() {
         if (!withheld.isEmpty()) {
             List.copyOf(withheld).forEach(this::goOn);
@@ -164,7 +164,7 @@ public final class Driver {
         }
     }
 
-    /** Somebody looks at a failed run some time later, and decides. */
+    /** Schedules the operator's decision about a failed run, after a random reaction time. */
     private void person(Journey journey) {
         int occasion = journey.number * 1000 + journey.step() * 100 + journey.attempt();
         long reaction = chance.reaction(journey.member.place(), occasion);
@@ -198,7 +198,7 @@ public final class Driver {
         }
     }
 
-    /** Runs that are withheld, for whoever wants to know why a program does not end. */
+    /** Returns the withheld runs, which helps to diagnose a program that never ends. */
     List<Journey> withheld() {
         return new ArrayList<>(withheld);
     }

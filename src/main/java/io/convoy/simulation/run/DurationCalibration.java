@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What steps really take, as a multiple of what was expected of them: one factor for all steps of a simulated program, because
- * whoever is wrong about one step is wrong about the next as well.
+ * The ratio of actual to expected step durations. A simulation draws one factor for all its steps, because estimation
+ * errors are correlated.
  *
- * @param median of the factor
- * @param p90 it is no larger nine times out of ten
- * @param longest what a single step that may not be interrupted takes, nine times out of ten; never less than expected
+ * @param median the median of the factor
+ * @param p90 the 90th percentile of the factor
+ * @param atomicStepP90 the 90th percentile of the ratio for a single uninterruptible step; at least 1
  */
 public record DurationCalibration(double median, double p90, double longest) {
 
-    /** Until steps have told otherwise. */
+    /** The ratio that is assumed until enough steps have been observed. */
     private static final double TWICE = 2;
 
-    /** Fewer steps tell nothing of the slowest tenth. */
+    /** Fewer samples do not give a meaningful 90th percentile. */
     private static final int ENOUGH = 20;
 
     public static final DurationCalibration AS_EXPECTED = new DurationCalibration(1, 1, TWICE);
@@ -24,15 +24,15 @@ public record DurationCalibration(double median, double p90, double longest) {
     public DurationCalibration {
         if (!(median > 0) || !(p90 >= median) || !(longest >= 1)) {
             throw new IllegalArgumentException(
-                    "A tempo's median is more than 0, its P90 no less than that, and its longest no less than 1");
+                    "The median must be positive, the P90 at least the median, and the atomic step P90 at least 1");
         }
     }
 
     /**
-     * Learned from finished steps.
+     * Estimates the calibration from finished steps.
      *
-     * @param ratios actual duration divided by the expected one, of each
-     * @param atomic of those among them that may not be interrupted
+     * @param ratios each step's actual duration divided by its expected duration
+     * @param atomicRatios the ratios of the uninterruptible steps among them
      */
     public static DurationCalibration learned(List<Double> ratios, List<Double> atomic) {
         List<Double> logs =
@@ -55,7 +55,7 @@ public record DurationCalibration(double median, double p90, double longest) {
         return Math.max(1, ratios.stream().sorted().skip(rank - 1).findFirst().orElse(TWICE));
     }
 
-    /** How much of a window a step needs that may not be interrupted. */
+    /** Returns the window time that an uninterruptible step with the given expected duration requires. */
     public Duration longest(Duration expected) {
         return Duration.ofMillis(Math.round(expected.toMillis() * longest));
     }

@@ -4,12 +4,12 @@ import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import java.time.Instant;
 
-/** What a person does to a simulated program at some instant. */
+/** An operator's action at a given instant of a simulated program. */
 sealed interface Intervention {
 
     Instant at();
 
-    /** Keeps a scope still. */
+    /** Sets a hold. */
     record SetHold(Hold hold) implements Intervention {
         @Override
         public Instant at() {
@@ -17,12 +17,12 @@ sealed interface Intervention {
         }
     }
 
-    /** Lets go of it. */
+    /** Removes the hold on a scope. */
     record RemoveHold(Instant at, HoldScope scope) implements Intervention {}
 
-    /** Starts nothing more of a wave and pauses its runs. */
+    /** Stops admitting a wave's clusters and pauses its runs. */
     record PauseWave(Instant at, String wave) implements Intervention {}
 
-    /** Starts on, and resumes its runs. */
+    /** Continues admitting a wave's clusters and resumes its runs. */
     record ResumeWave(Instant at, String wave) implements Intervention {}
 }

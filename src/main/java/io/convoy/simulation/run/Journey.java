@@ -4,10 +4,10 @@ import io.convoy.execution.run.RunState;
 import io.convoy.program.model.Member;
 import java.util.UUID;
 
-/** One simulated run. */
+/** The mutable state of one run in a simulation. */
 public final class Journey {
 
-    /** What has come of the step that was begun. */
+    /** The state of the work of the current step. */
     enum Work {
         NONE,
         UNDER_WAY,
@@ -26,7 +26,9 @@ public final class Journey {
     private boolean started;
 
     /**
-     * @param number which run of its cluster it is, from 1
+     * Creates a pending run.
+     *
+     * @param runNumber the one-based number among the cluster's runs; 0 for a run that started before the simulation
      */
     Journey(Member member, StepSchedule course, int number, UUID id) {
         this.member = member;
@@ -49,7 +51,7 @@ public final class Journey {
         work = next;
     }
 
-    /** The state in which it can be acted upon. */
+    /** Returns the run's state as an active one. A pending run counts as being at its schedule's current step. */
     RunState.Active active() {
         return state instanceof RunState.Pending pending ? standing(pending) : (RunState.Active) state;
     }
@@ -78,7 +80,7 @@ public final class Journey {
         return !started;
     }
 
-    /** Which attempt at its step, in its present direction, this is. */
+    /** Returns the number of the current attempt at the current step and direction. */
     public int attempt() {
         return (isBack() ? attemptsBack : attempts)[step()];
     }

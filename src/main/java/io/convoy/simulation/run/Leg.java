@@ -5,22 +5,22 @@ import java.time.Duration;
 /**
  * One step of a simulated run.
  *
- * @param phase the chapter of the plan that it belongs to; its own name where there is no plan
- * @param expected what it takes in the median
- * @param spread what it takes nine times out of ten, as a multiple of that; 1 where it always takes the same
- * @param interruptible whether the cluster is well off when Convoy leaves it alone in the midst of it
- * @param passesReturn whether there is no way back from it
+ * @param phase the plan phase to which the step belongs; the step's own name if there is no plan
+ * @param expected the median duration
+ * @param p90Factor the 90th percentile of the duration as a multiple of the median; 1 for a fixed duration
+ * @param interruptible whether the step can safely be paused midway
+ * @param passesPointOfNoReturn whether a rollback is impossible after this step
  */
 public record Leg(
         String step, String phase, Duration expected, double spread, boolean interruptible, boolean passesReturn) {
 
-    /** A way back takes half as long as the way there. */
+    /** Undoing a step is assumed to take half as long as executing it. */
     private static final int WAY_BACK = 2;
 
     public Leg {
         if (expected.isNegative() || !(spread >= 1)) {
             throw new IllegalArgumentException(
-                    "Step " + step + " takes no less than nothing, and its spread is 1 or more");
+                    "Step " + step + " must have a non-negative duration and a P90 factor of at least 1");
         }
     }
 
@@ -36,7 +36,7 @@ public record Leg(
         return new Leg(step, step, expected, 1, false, true);
     }
 
-    /** The same one in a chapter of a plan. */
+    /** Returns a copy that belongs to the given phase of a plan. */
     public Leg in(String chapter) {
         return new Leg(step, chapter, expected, spread, interruptible, passesReturn);
     }

@@ -1,16 +1,16 @@
 package io.convoy.simulation.run;
 
 /**
- * What is left to chance in a simulated program.
+ * The random elements of a simulation: step durations and failures.
  *
- * @param spread whether durations vary; otherwise each step takes what is expected
+ * @param variesDurations whether durations are random; otherwise each step takes its median time
  */
 public record Odds(boolean spread, DurationCalibration tempo, Troubles troubles) {
 
-    /** A standard normal value is no larger nine times out of ten. */
+    /** The 90th percentile of the standard normal distribution. */
     static final double NINE_OF_TEN = 1.2815515655446004;
 
-    /** Nothing: every step takes what is expected and none fails. */
+    /** The model without randomness: every step takes its expected time and none fails. */
     public static final Odds NONE = new Odds(false, DurationCalibration.AS_EXPECTED, Troubles.NONE);
 
     public static final Odds USUAL = new Odds(true, DurationCalibration.AS_EXPECTED, Troubles.USUAL);

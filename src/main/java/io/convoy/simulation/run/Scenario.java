@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What is simulated: a program from where it stands, with what people will do to it and what is left to chance.
+ * The input of a simulation: a program, its initial state, the operators' interventions and the randomness model.
  *
- * @param courses of each member, in the roster's order
- * @param begin where the program stands; of a cluster that moves, its course says how far it is
+ * @param schedules the steps of each cluster, in roster order
+ * @param initialSituation the program's state at the start; a migrating cluster's position is in its schedule
  */
 public record Scenario(
         Roster roster, List<StepSchedule> courses, Situation begin, List<Intervention> interventions, Odds odds) {
@@ -31,20 +31,20 @@ public record Scenario(
         courses = List.copyOf(courses);
         interventions = List.copyOf(interventions);
         if (courses.size() != roster.size() || begin.standings().size() != roster.size()) {
-            throw new IllegalArgumentException("Each member has one course and one standing");
+            throw new IllegalArgumentException("Each cluster needs exactly one schedule and one progress entry");
         }
     }
 
-    /** A whole program of which nothing has begun: every plan approved and every wave started at its first instant. */
+    /** Creates a scenario in which nothing has started yet, every plan is approved and every wave is started. */
     public static Scenario whole(Roster roster, Instant from, Odds odds) {
         return new Scenario(roster, usualCourses(roster), fresh(roster, from), List.of(), odds);
     }
 
     /**
-     * A program that runs already. People are taken to do what waits for them: approve plans, start and resume waves, and let go
-     * of a hold that has no end within a day.
+     * Creates a scenario for a program in progress. It assumes that operators approve all plans, start and resume all
+     * waves that are not aborted, and release open-ended holds within a day.
      *
-     * @param courses of each member, in the roster's order; of one that moves with how far it is
+     * @param schedules the steps of each cluster, in roster order, with the position of each migrating cluster
      */
     public static Scenario running(Roster roster, Situation now, List<StepSchedule> courses, Odds odds) {
         List<ClusterProgress> ready = now.standings().stream()
@@ -76,9 +76,10 @@ public record Scenario(
     }
 
     /**
-     * The same clusters, from where they stand, in another program. One that was in no wave so far is taken to be ready.
+     * Returns a scenario with the same clusters and progress under another program. A cluster that was in no wave is
+     * assumed to be ready.
      *
-     * @param other made of the same inventory
+     * @param newRoster must be built from the same inventory
      */
     public Scenario in(Roster other) {
         List<StepSchedule> otherCourses = new ArrayList<>();

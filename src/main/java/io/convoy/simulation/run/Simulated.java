@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of one simulated program.
+ * The result of one simulation.
  *
- * @param starts when each member's first run began, in the roster's order; {@link Instant#MAX} for one that never did
- * @param ends when each member's last run ended, the same way
- * @param left members that never ended: what kept them never let go
+ * @param starts when each cluster's first run started, in roster order; {@link Instant#MAX} if it never did
+ * @param ends when each cluster's last run ended, in the same form
+ * @param unfinished the clusters that never finished because they stayed blocked
  */
 public record Simulated(Roster roster, Instant begin, List<Instant> starts, List<Instant> ends, List<Member> left) {
 
-    /** When the last of those that ended did. */
+    /** Returns the latest end among the clusters that finished. */
     public Instant end() {
         return roster.members().stream()
                 .map(this::end)
@@ -25,12 +25,12 @@ public record Simulated(Roster roster, Instant begin, List<Instant> starts, List
                 .orElse(begin);
     }
 
-    /** When everything has ended; empty where something never does. */
+    /** Returns when all clusters have finished, or empty if one never does. */
     public Optional<Instant> finish() {
         return left.isEmpty() ? Optional.of(end()) : Optional.empty();
     }
 
-    /** When every cluster of a wave has ended; empty where one never does. */
+    /** Returns when all clusters of a wave have finished, or empty if one never does. */
     public Optional<Instant> finishOf(String wave) {
         boolean never = left.stream().anyMatch(member -> member.wave().name().equals(wave));
         return never ? Optional.empty() : Optional.of(endOf(wave).orElse(begin));
@@ -48,7 +48,7 @@ public record Simulated(Roster roster, Instant begin, List<Instant> starts, List
         return known(ends.get(member.place()));
     }
 
-    /** When the last cluster of a wave ended; empty where none did. */
+    /** Returns the latest end among a wave's finished clusters, or empty if none finished. */
     public Optional<Instant> endOf(String wave) {
         return roster.members().stream()
                 .filter(member -> member.wave().name().equals(wave))

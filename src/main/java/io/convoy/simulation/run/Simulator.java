@@ -24,19 +24,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs a program by discrete events on a virtual clock. The same seed gives the same words.
+ * A discrete-event simulator that executes a program on a virtual clock. The same seed gives the same result.
  *
  * <ol>
- *   <li>The clock goes to the next event: the end of a step's work, a person's act, or the release that a keeper has foretold.
- *   <li>What happens then happens to the runs, each of which moves as {@link io.convoy.execution.run.RunState} permits.
- *   <li>Waves in which too many have failed are paused, as {@link Thresholds} says.
- *   <li>If anything has changed, runs that were withheld ask {@link io.convoy.program.decide.StepAdmission} again, and
- *       {@link Admission} decides which clusters start.
+ * <li>The clock advances to the next event: the end of a step's work, an operator's action, or the expected release of
+ * a withheld cluster.
+ * <li>The event is applied to the runs, whose transitions follow {@link io.convoy.execution.run.RunState}.
+ * <li>Waves with too many failures are paused according to {@link FailureThresholds}.
+ * <li>If anything has changed, {@link io.convoy.program.decide.StepAdmission} is checked again for withheld runs, and
+ * {@link ClusterAdmission} decides which clusters start.
  * </ol>
  */
 public final class Simulator {
 
-    /** When nothing has happened for so long, nothing will. */
+    /** The simulation stops if no event occurs for this long. */
     private static final long PATIENCE_SECONDS = Duration.ofDays(400).toSeconds();
 
     private static final int MOST_RUNS = 3;
@@ -48,7 +49,7 @@ public final class Simulator {
     private final Agenda agenda;
     private final Stage stage;
     private final Driver driver;
-    /** By their members' places, in the order in which they were begun. */
+    /** The active runs by their cluster's roster index, in the order in which they started. */
     private final Map<Integer, Journey> journeys = new LinkedHashMap<>();
 
     private final int[] runs;
@@ -71,7 +72,7 @@ public final class Simulator {
         Arrays.fill(starts, Instant.MAX);
     }
 
-    /** One run of the program, of which only starts and ends are kept. */
+    /** Simulates a scenario without a listener, recording only start and end times. */
     public static Simulated run(Scenario scenario, long seed) {
         return run(scenario, seed, Chronicle.SILENT);
     }
@@ -172,7 +173,10 @@ public final class Simulator {
         driver.goOn(journey);
     }
 
-    /** Runs that have ended are forgotten; what was rolled back is tried again later, a few times. */
+    /**
+     * Removes the runs that have ended. A rolled-back cluster is retried later, or skipped once it has had the maximum
+     * number of runs.
+     */
     private void afterEnds() {
         for (Member member : stage.takeEnded()) {
             journeys.remove(member.place());
@@ -202,7 +206,7 @@ public final class Simulator {
             return;
         }
         breaches.forEach(breach -> pause(breach.wave(), breach.reason(), Actor.CONVOY));
-        // One person looks at all of them.
+        // One operator resumes all of these waves at the same time.
         agenda.in(chance.reaction(-1, pauses++), () -> breaches.forEach(breach -> resume(breach.wave())));
     }
 

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The situation of a simulated program as it changes. What {@link #at} hands out is looked at before the next change. */
+/**
+ * The mutable state of a simulated program. {@link #situationAt} returns a live view, which must be used before the
+ * next change.
+ */
 final class Stage {
 
     private final ClusterProgress[] standings;
@@ -51,19 +54,22 @@ final class Stage {
         }
     }
 
-    /** Nothing that anybody waits for. */
+    /** Marks a cluster as migrating. This does not count as a change, because it cannot release another cluster. */
     void start(Member member, Instant now) {
         standings[member.place()] = ClusterProgress.of(Phase.MOVING, now);
     }
 
-    /** Lets nobody go either. */
+    /**
+     * Marks a cluster as past its point of no return. This does not count as a change, because it cannot release
+     * another cluster.
+     */
     void passReturn(Member member) {
         ClusterProgress standing = of(member);
         standings[member.place()] =
                 new ClusterProgress(Phase.MOVING, standing.since(), true, standing.needsAttention(), Optional.empty());
     }
 
-    /** Those whose runs have ended since this was asked last. */
+    /** Returns the clusters whose runs have ended since the last call. */
     List<Member> takeEnded() {
         if (ended.isEmpty()) {
             return List.of();
@@ -92,12 +98,12 @@ final class Stage {
         return holds;
     }
 
-    /** Somebody has to look again. */
+    /** Forces admission to be evaluated again. */
     void touch() {
         changed = true;
     }
 
-    /** Whether anything has changed since this was asked last. */
+    /** Returns whether anything has changed since the last call. */
     boolean takeChanged() {
         boolean was = changed;
         changed = false;
@@ -108,7 +114,7 @@ final class Stage {
         return changed;
     }
 
-    /** Whether anything has failed since this was asked last. */
+    /** Returns whether a run has failed or was rolled back since the last call. */
     boolean takeFailed() {
         boolean was = failed;
         failed = false;

@@ -7,22 +7,22 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The steps of one cluster's move, and how far it is.
+ * The steps of one cluster's simulated migration, and its position in them.
  *
- * @param at the step at which it stands; 0 where nothing has begun
- * @param elapsed since that step began
+ * @param currentIndex the index of the current step; 0 if nothing has started
+ * @param elapsed the time since the current step started
  */
 public record StepSchedule(List<Leg> legs, int at, Duration elapsed) {
 
     private static final double USUAL = 1.6;
     private static final double CERTAIN = 1.2;
-    /** Steps that may not be interrupted are short, so that they fit into a window. */
+    /** Uninterruptible steps are kept short, so that they fit into a window. */
     private static final Duration ATOMIC = Duration.ofHours(1);
 
     public StepSchedule {
         legs = List.copyOf(legs);
         if (at < 0 || at >= legs.size()) {
-            throw new IllegalArgumentException("A course of " + legs.size() + " steps has no step " + at);
+            throw new IllegalArgumentException("A schedule of " + legs.size() + " steps has no step " + at);
         }
     }
 
@@ -30,12 +30,15 @@ public record StepSchedule(List<Leg> legs, int at, Duration elapsed) {
         return new StepSchedule(legs, 0, Duration.ZERO);
     }
 
-    /** The usual one of a cluster of its kind and size; in the median it takes what {@link Subject#expected} says. */
+    /**
+     * Returns the typical schedule for a cluster of this kind and size. Its median duration equals the estimate in the
+     * {@link SchedulingSubject}.
+     */
     public static StepSchedule usual(Subject subject, DurationModel pace) {
         return subject.traits().in(Dimension.KIND).contains("kafka") ? kafka(subject, pace) : cassandra(subject, pace);
     }
 
-    /** The same one that stands at a step since some time. */
+    /** Returns a copy that has been at the given step for the given time. */
     public StepSchedule standingAt(int step, Duration since) {
         return new StepSchedule(legs, step, since);
     }

@@ -3,12 +3,12 @@ package io.convoy.simulation.run;
 import java.time.Duration;
 
 /**
- * What goes wrong, and how people react.
+ * Describes how often simulated steps fail and how operators react.
  *
- * @param failing the probability that a step fails, each time it is begun
- * @param turningBack the probability that a person takes a failed run back, where there is a way back
- * @param reaction until a person has looked and acts, in the median
- * @param secondTry until a cluster that was taken back is approved again, in the median
+ * @param failureProbability the probability that an attempt at a step fails
+ * @param rollbackProbability the probability that an operator rolls a failed run back, if that is still possible
+ * @param reactionTime the median time until an operator reacts
+ * @param retryDelay the median time until a rolled-back cluster is approved again
  */
 record Troubles(double failing, double turningBack, Duration reaction, Duration secondTry) {
 

@@ -1,4 +1,4 @@
-/** Carries a program out with a virtual clock. Its doors are {@link Simulator} and {@link Scenario}. */
+/** Simulates a program on a virtual clock. Start with {@link Simulator} and {@link Scenario}. */
 @NullMarked
 package io.convoy.simulation.run;
 

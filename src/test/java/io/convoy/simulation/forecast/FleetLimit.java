@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts, from the audit alone, how many clusters moved or soaked at the same time. */
+/** Counts, from the audit log alone, how many clusters were migrating or soaking at the same time. */
 final class FleetLimit {
 
     private FleetLimit() {}
 
-    /** The most at once; also refuses a second run of a cluster beside its first. */
+    /**
+     * Returns the highest number of clusters that were migrating or soaking at once. The test fails if a cluster has
+     * two runs at the same time.
+     */
     static int mostAtOnce(Roster roster, List<AuditAct> acts) {
         Map<String, Instant> soaking = new HashMap<>();
         Set<String> moving = new HashSet<>();

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * No schedule is shorter, in seconds: the longest move, and for each limit the work under it (duration × what each takes) divided
- * by the limit. Windows are not reckoned with, so the true bound may be higher. A cluster that alone is too much for a limit never
- * moves, and does not count.
+ * Computes a lower bound for the length of any schedule, in seconds. It is the maximum of the longest migration and,
+ * for each limit, the work under that limit (duration × usage) divided by the limit.
+ *
+ * <p>Windows are ignored, so the true bound may be higher. A cluster that exceeds a limit on its own never migrates and
+ * is not counted.
  */
 final class LowerBound {
 

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/** The program and the fleet in {@code inventory/}. */
+/** Loads the sample program and fleet of 2023 from {@code inventory/}. */
 public final class Program2023 {
 
     public static final Instant BEGIN = Instant.parse("2023-03-01T00:00:00Z");

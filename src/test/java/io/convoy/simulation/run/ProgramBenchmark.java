@@ -23,7 +23,10 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The figures in the section "The program" of {@code docs/benchmarks.md}; run by command, not with the other tests. */
+/**
+ * Prints the figures for the section "The program" of {@code docs/benchmarks.md}. It runs only on request, not with the
+ * other tests.
+ */
 class ProgramBenchmark {
 
     static final Instant BEGIN = Instant.parse("2026-01-05T00:00:00Z");
@@ -104,7 +107,7 @@ class ProgramBenchmark {
                 simulated.length().toDays());
     }
 
-    /** Five limits; a quarter of the clusters has nightly windows. */
+    /** Returns a random fleet under a program with five limits. The clusters of one team have nightly windows. */
     static Roster roster(long seed, int clusters) {
         SplittableRandom random = new SplittableRandom(seed);
         int many = clusters / 25;

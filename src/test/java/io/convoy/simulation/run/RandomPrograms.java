@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Small programs of every sort, each made of one seed. */
+/**
+ * Generates small random programs with all kinds of limits, windows and holds. The same seed gives the same program.
+ */
 public final class RandomPrograms {
 
     static final Instant BEGIN = Instant.parse("2026-03-20T07:00:00Z");
