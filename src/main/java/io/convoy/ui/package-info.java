@@ -1,4 +1,4 @@
-/** The console: pages for people, on the features' own ports and with the API's decisions about who may do what. */
+/** The web console. Its pages call the features' services directly and use the same authorisation rules as the API. */
 @NullMarked
 package io.convoy.ui;
 

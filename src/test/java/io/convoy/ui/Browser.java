@@ -29,7 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The machine's own Chromium with one page, driven by its DevTools protocol: nothing has to be downloaded for it. */
+/**
+ * Drives one page in the machine's own Chromium through the DevTools protocol, so that nothing has to be downloaded.
+ */
 final class Browser implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -43,9 +45,10 @@ final class Browser implements AutoCloseable {
     private final WebSocket page;
 
     private Browser(String program) throws IOException {
-        // Its helpers still write there when it has ended, so it is no place that somebody removes then.
+        // Chromium's helper processes still write to the profile after it has exited, so the directory must not be one
+        // that is deleted after the test.
         Path profile = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "chromium");
-        // Chromium does not start as root with its protection on.
+        // Chromium does not start as root with its sandbox enabled.
         String asRoot = System.getProperty("user.name").equals("root") ? "--no-sandbox" : "--no-first-run";
         process = new ProcessBuilder(
                         program,
@@ -75,7 +78,7 @@ final class Browser implements AutoCloseable {
         List.of("Page", "Runtime", "Log").forEach(domain -> call(domain + ".enable", Map.of()));
     }
 
-    /** Fails with how to get one where the machine has no Chromium. */
+    /** Starts Chromium. If it is not installed, the test fails with installation advice. */
     static Browser start() throws IOException {
         List<Path> path = Arrays.stream(System.getenv("PATH").split(":", -1))
                 .map(Path::of)
@@ -122,13 +125,13 @@ final class Browser implements AutoCloseable {
                 .equals("complete " + address));
     }
 
-    /** From now on requests to addresses like these fail, and no others. */
+    /** Makes requests to matching URLs fail from now on. The patterns replace any earlier ones. */
     void block(String... patterns) {
         call("Network.enable", Map.of());
         call("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
     }
 
-    /** Until the page has these words, whichever page that is by then. */
+    /** Waits until the current page contains the text, even if the browser navigates in the meantime. */
     void awaitText(String words) {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                         evaluate("document.readyState == 'complete' ? document.body.innerText : ''")
@@ -136,14 +139,14 @@ final class Browser implements AutoCloseable {
                 .contains(words));
     }
 
-    /** What a script of the page answers, a promise's end included. */
+    /** Evaluates a script in the page and returns its value. A promise is awaited. */
     JsonNode evaluate(String script) {
         return call("Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
                 .path("result")
                 .path("value");
     }
 
-    /** What the reader's system asks pages for. */
+    /** The colour scheme that the user's operating system requests. */
     enum Colours {
         LIGHT,
         DARK,
@@ -165,7 +168,7 @@ final class Browser implements AutoCloseable {
                                         "value",
                                         colours == Colours.DARK ? "dark" : "light"),
                                 Map.of("name", "forced-colors", "value", colours == Colours.FORCED ? "active" : "none"),
-                                // Else colours are measured while they change from one scheme to the other.
+                                // Without this, colours would be measured during the transition between two schemes.
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }
 
@@ -177,7 +180,7 @@ final class Browser implements AutoCloseable {
         Files.write(file, Base64.getDecoder().decode(data));
     }
 
-    /** Errors of scripts, and what the Content-Security-Policy has refused. */
+    /** Returns the script errors and the Content-Security-Policy violations so far. */
     List<String> complaints() {
         return List.copyOf(complaints);
     }
@@ -189,7 +192,7 @@ final class Browser implements AutoCloseable {
         process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    /** Hands each answer to whoever waits for it. */
+    /** Completes the pending command for each DevTools response, and records error events. */
     private final class Answers implements WebSocket.Listener {
 
         private final StringBuilder text = new StringBuilder();

@@ -97,7 +97,7 @@ class BulkActionsTest {
         Response preview = chosen("hold", orders, clicks);
         preview.then()
                 .body(containsString("Hold 2 clusters?"))
-                .body(containsString("It does not start until somebody releases the hold"))
+                .body(containsString("It does not start until an operator releases the hold"))
                 .body(not(containsString(views)));
         assertThat(holdOf(orders)).isNull();
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Somebody who has no mouse: what Tab does not reach, they cannot do. */
+/** Operates the browser with the keyboard alone, so that a test fails if Tab does not reach a control. */
 record Keyboard(Browser browser) {
 
     private static final int MOST_TABS = 150;
@@ -15,7 +15,7 @@ record Keyboard(Browser browser) {
     private static final String FOCUSED =
             "(one => one == document.body ? '' : (one.ariaLabel || (one.labels?.[0] ?? one).textContent).trim())(document.activeElement)";
 
-    /** To the next link, button or field whose name begins so. */
+    /** Tabs to the next link, button or field whose name begins with the given text. */
     Keyboard tabTo(String name) {
         for (int tabs = 0; tabs < MOST_TABS; tabs++) {
             key("Tab", 9, "", 0);
@@ -27,12 +27,12 @@ record Keyboard(Browser browser) {
                 + browser.evaluate("document.body.innerText").asText());
     }
 
-    /** Unfolds what has this name. */
+    /** Expands the collapsed section with the given name. */
     Keyboard unfold(String name) {
         return tabTo(name).enter();
     }
 
-    /** Follows a link or sends a form, and waits for a new page with these words. */
+    /** Follows a link or submits a form, and waits for a new page that contains the text. */
     Keyboard press(String name, String words) {
         tabTo(name);
         browser.evaluate("window.left = true");
@@ -56,7 +56,7 @@ record Keyboard(Browser browser) {
         return this;
     }
 
-    /** What the system's own dialog would do for the field that has the focus. */
+    /** Selects a file for the focused field, as the system's file dialog would. */
     Keyboard choose(Path file) {
         String field = browser.call("Runtime.evaluate", Map.of("expression", "document.activeElement"))
                 .at("/result/objectId")

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 
-/** Has axe check pages in every colour scheme and on a phone, and takes the pictures of {@code docs/console.md}. */
+/**
+ * Checks the accessibility of pages with axe, in every colour scheme and at a phone's width. It also takes the
+ * screenshots for {@code docs/console.md}.
+ */
 public final class PageCheck {
 
     private static final Path PICTURES = Path.of(System.getProperty("convoy.pictures", "target/console"));
@@ -29,7 +32,11 @@ public final class PageCheck {
 
     private PageCheck() {}
 
-    /** Fails with all that is wrong with these pages, which are given by the names of their pictures. */
+    /**
+     * Checks the pages, and fails with all the problems found.
+     *
+     * @param paths the path of each page, keyed by the name of its screenshot
+     */
     public static void all(URI console, Map<String, String> paths) throws IOException {
         SoftAssertions pages = new SoftAssertions();
         try (Browser browser = Browser.start()) {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Twenty clusters that do not exist, some of which move; for pages that have something to show. */
+/**
+ * Creates twenty pretend clusters, some of them migrating, so that the console's pages have content for screenshots.
+ */
 final class PicturedFleet {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -51,7 +53,10 @@ final class PicturedFleet {
 
     private PicturedFleet() {}
 
-    /** One cluster has moved, one is paused, two are moving, and some plans wait for their approval. */
+    /**
+     * Creates the fleet. Afterwards one cluster has migrated, one is paused, two are migrating, and some plans await
+     * approval.
+     */
     static PicturedFleet moving() {
         given().body(inventory())
                 .post("/api/v1/inventory/imports?format=yaml")
@@ -68,7 +73,7 @@ final class PicturedFleet {
         return new PicturedFleet();
     }
 
-    /** The address of each page by the name of its picture. */
+    /** Returns the path of each page, keyed by the name of its screenshot. */
     Map<String, String> pages() {
         Map<String, String> pages = new LinkedHashMap<>();
         pages.put("now", "/ui");
@@ -133,7 +138,7 @@ final class PicturedFleet {
                 .statusCode(200);
     }
 
-    /** The id of its newest run; null while there is none. */
+    /** Returns the id of the cluster's latest run, or null if there is none yet. */
     private static @Nullable String run(String cluster) {
         return get("/api/v1/runs?cluster=" + cluster).path("items[0].id");
     }

@@ -9,12 +9,12 @@ import io.restassured.http.ContentType;
 import java.time.Duration;
 import java.util.Map;
 
-/** Lets a cluster that does not exist move for a minute, by the API alone. */
+/** Starts a one-minute migration of a pretend cluster, using only the API. */
 final class PretendedRun {
 
     private PretendedRun() {}
 
-    /** The id of its run. */
+    /** Imports, plans, approves and starts the cluster, and returns the id of its run. */
     static String started(String cluster) {
         given().body("""
                         apiVersion: convoy/v1

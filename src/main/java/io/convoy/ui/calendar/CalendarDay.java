@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** One day of the reader, and what happens on it; what began before stands on the first one. */
+/**
+ * One day of the calendar page with its entries, in the user's time zone. Entries that started before the visible range
+ * appear on its first day.
+ */
 record CalendarDay(LocalDate date, List<Line> lines) {
 
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE d MMMM uuuu", Locale.UK);
@@ -20,9 +23,9 @@ record CalendarDay(LocalDate date, List<Line> lines) {
     private static final DateTimeFormatter FAR = DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.UK);
 
     /**
-     * One thing.
+     * One entry of a day.
      *
-     * @param time from when until when, on the reader's clock
+     * @param time the entry's time or time range in the user's time zone
      */
     record Line(String time, CalendarEntry entry) {
 

@@ -25,7 +25,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Windows, freezes and expected moves by day. */
+/** Serves the calendar page, which lists windows, change freezes and expected migrations by day. */
 @Path("/ui/calendar")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -43,12 +43,12 @@ class CalendarResource {
         this.addresses = addresses;
     }
 
-    /** Two weeks. */
+    /** The template for two weeks of the calendar. */
     @CheckedTemplate(basePath = "calendar", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record CalendarPage(PageView page, List<CalendarDay> days, LocalDate earlier, LocalDate later)
             implements TemplateInstance {}
 
-    /** The address that somebody subscribes to. It is shown once. */
+    /** The template that shows the URL of a new calendar feed. The URL is shown only once. */
     @CheckedTemplate(basePath = "calendar", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record FeedPage(PageView page, CalendarAddresses.Feed feed) implements TemplateInstance {}
 

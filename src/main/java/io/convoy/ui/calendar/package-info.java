@@ -1,4 +1,4 @@
-/** Days that people want to know of. Nobody imports it: the container finds what is in it. */
+/** The console's calendar of windows, change freezes and expected migrations. */
 @NullMarked
 package io.convoy.ui.calendar;
 

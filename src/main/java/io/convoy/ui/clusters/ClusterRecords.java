@@ -13,7 +13,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects what was seen, planned and done of one cluster. */
+/** Loads the status, plans, runs and history of one cluster for its page. */
 @Singleton
 class ClusterRecords {
 

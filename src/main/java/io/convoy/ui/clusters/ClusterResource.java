@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** One cluster: for its owner as well as for those who move it. */
+/** Serves the pages of one cluster, for its owner and for the operators who migrate it. */
 @Path("/ui/clusters/{name}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -45,7 +45,7 @@ class ClusterResource {
         this.records = records;
     }
 
-    /** Why it moves or not, its nodes, plans and runs. */
+    /** The template of the cluster page: its migration status, nodes, plans and runs. */
     @CheckedTemplate(basePath = "clusters", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ClusterPage(PageView page, ClusterView view) implements TemplateInstance {}
 
@@ -60,12 +60,16 @@ class ClusterResource {
                 page, records.view(stored.cluster(), fleet.summary(stored.cluster()), explanations.of(name)));
     }
 
-    /** @param clients one line each; empty where the cluster cannot be asked */
+    /**
+     * The template that lists a cluster's clients.
+     *
+     * @param clients one line per client; empty if the cluster cannot be read
+     */
     @CheckedTemplate(basePath = "clusters", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ClientsPage(PageView page, ClusterSummary cluster, Optional<List<String>> clients)
             implements TemplateInstance {}
 
-    /** A page of its own, because the cluster is asked for it. */
+    /** Lists the cluster's clients. This is a separate page because it queries the live cluster. */
     @GET
     @Path("/clients")
     @Needs(Permission.FLEET_READ)

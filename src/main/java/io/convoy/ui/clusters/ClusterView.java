@@ -19,11 +19,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster with all that people ask of one.
+ * The data on a cluster's page.
  *
- * @param datacenters as the inventory has them, for as long as nobody has seen the nodes
- * @param plans the newest first
- * @param approval that stands
+ * @param datacenters the datacenters in the inventory, which are shown until the nodes have been observed
+ * @param why the explanation of why the cluster is or is not migrating
+ * @param plans the plan revisions, newest first
+ * @param approval the active approval, if any
  */
 record ClusterView(
         ClusterSummary cluster,
@@ -37,7 +38,7 @@ record ClusterView(
         List<Run> runs,
         List<ClusterHistory.ImportedChange> history) {
 
-    /** A run in a few words. */
+    /** One row in the list of the cluster's runs. */
     record RunRow(Run run) {
         public Look look() {
             return Look.ofRun(run.state().word());
@@ -48,7 +49,7 @@ record ClusterView(
         return Look.ofRun(cluster.state());
     }
 
-    /** Empty where nobody has said. */
+    /** Returns the formatted data size, or an empty string if it is unknown. */
     public String size() {
         return cluster.dataSize() == null ? "" : PageView.sizeWords(cluster.dataSize());
     }
@@ -77,7 +78,7 @@ record ClusterView(
         return runs.stream().map(RunRow::new).toList();
     }
 
-    /** The run that is not over; null where there is none. */
+    /** Returns the active run, or null if there is none. */
     public @Nullable Run present() {
         return runs.stream().filter(run -> !run.state().isFinal()).findFirst().orElse(null);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a cluster, by datacenter and rack. */
+/** The nodes of a cluster, grouped by datacenter and rack for display. */
 record Topology(List<Datacenter> datacenters) {
 
     /** A datacenter, or the brokers in one region. */
@@ -18,19 +18,19 @@ record Topology(List<Datacenter> datacenters) {
     /** A rack, or an availability zone. */
     record Rack(String name, List<Node> nodes) {}
 
-    /** One node as it is shown. */
+    /** One node on the cluster page. */
     record Node(NodeStatus status) {
 
         public Look look() {
             return Look.ofNode(status.lifecycle().name());
         }
 
-        /** What it is busy with; empty for nothing. */
+        /** Returns the kind of the node's current operation, or an empty string if it is idle. */
         public String operation() {
             return status.operation().map(busy -> busy.kind()).orElse("");
         }
 
-        /** In hundredths; null where it is not measured. */
+        /** Returns the operation's progress in percent, or null if it is not measured. */
         public @Nullable Long percent() {
             return status.operation()
                     .filter(busy -> busy.progress().isPresent())

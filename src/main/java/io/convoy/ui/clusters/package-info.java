@@ -1,4 +1,4 @@
-/** One cluster: its nodes, why it moves or not, its plans and runs. Nobody imports it: the container finds what is in it. */
+/** The console's pages for one cluster: its nodes, migration status, plans and runs. */
 @NullMarked
 package io.convoy.ui.clusters;
 

@@ -3,7 +3,7 @@ package io.convoy.ui.fleet;
 import io.convoy.identity.roles.Permission;
 import java.util.Locale;
 
-/** What can be done with several clusters at once. The API does the same with one after the other. */
+/** An action that the console can apply to several clusters at once. API clients apply it to one cluster at a time. */
 enum BulkAction {
     PLAN("Make plans", Permission.PLAN_MAKE, false, "Make plans for %s", "Made plans for %s"),
     HOLD("Hold", Permission.MOVE_STOP, true, "Hold %s", "Held %s"),
@@ -33,22 +33,22 @@ enum BulkAction {
         return permission;
     }
 
-    /** Whether the audit record keeps a reason for it. */
+    /** Returns whether the action requires a reason for the audit record. */
     boolean asksWhy() {
         return asksWhy;
     }
 
-    /** For a button. */
+    /** Returns the label of the button that applies the action to the described clusters. */
     String order(String whom) {
         return order.formatted(whom);
     }
 
-    /** For whoever has pressed it. */
+    /** Returns the confirmation that is shown after the action has been applied. */
     String done(String whom) {
         return done.formatted(whom);
     }
 
-    /** In addresses and forms. */
+    /** Returns the action's name in URLs and forms. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -10,12 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which clusters somebody has chosen, and what they say of it.
+ * The form that selects the clusters for a bulk action.
  *
- * @param clusters chosen one by one
- * @param all set where all are meant that the filter shows
- * @param seen what the preview has said, see {@link BulkPreview#seen}; absent before there is one
- * @param reason for the audit record
+ * @param clusters the individually selected clusters
+ * @param all set if all clusters that match the filter are selected
+ * @param seen the fingerprint of the preview that the user confirmed, see {@link BulkPreview#seen}; null before the
+ *     preview
+ * @param reason the reason for the audit record
  */
 record BulkForm(
         @FormParam("cluster") @Nullable List<String> clusters,
@@ -23,7 +24,7 @@ record BulkForm(
         @FormParam("seen") @Nullable String seen,
         @FormParam("reason") @Nullable String reason) {
 
-    /** More take so long that nobody waits for the answer. */
+    /** A larger selection would take too long for one request. */
     static final int MOST = 500;
 
     private static final int LONGEST_REASON = 500;
@@ -36,7 +37,7 @@ record BulkForm(
         return seen == null ? "" : seen;
     }
 
-    /** As they are now; one that has gone since is left out. */
+    /** Returns the selected clusters in their current state. Clusters that have since been removed are omitted. */
     List<ClusterSummary> chosen(FleetList fleet, ClusterFilter filter) {
         Set<String> names = seen == null
                 ? Set.copyOf(clusters == null ? List.of() : clusters)

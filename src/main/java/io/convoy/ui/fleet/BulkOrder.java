@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action as somebody has chosen it.
+ * A bulk action that a user has chosen, with its argument.
  *
- * @param wave into which the clusters are put; empty for all other actions
+ * @param wave the target wave if the action moves clusters to a wave; otherwise empty
  */
 record BulkOrder(BulkAction action, String wave) {
 
@@ -22,7 +22,7 @@ record BulkOrder(BulkAction action, String wave) {
         this(action, "");
     }
 
-    /** Those that somebody with these rights can choose from: one for each wave, too. */
+    /** Returns the choices that the grants permit, including one for each wave. */
     static List<BulkOrder> choices(Grants grants, List<Wave> waves) {
         Stream<BulkOrder> ofClusters = Arrays.stream(BulkAction.values())
                 .filter(action -> action != BulkAction.WAVE)
@@ -34,7 +34,7 @@ record BulkOrder(BulkAction action, String wave) {
         return Stream.concat(ofClusters, ofWaves).toList();
     }
 
-    /** As {@link #value} writes it. */
+    /** Parses the format that {@link #value} writes. */
     static BulkOrder parse(@Nullable String text) {
         String[] parts = text == null ? new String[] {""} : text.split(":", 2);
         return Arrays.stream(BulkAction.values())
@@ -53,7 +53,7 @@ record BulkOrder(BulkAction action, String wave) {
         return of(action.title());
     }
 
-    /** With the cluster's name, or the number of them. */
+    /** Returns the button label, with the cluster's name or the number of clusters. */
     String words(List<ClusterName> clusters) {
         return of(action.order(whom(clusters)));
     }

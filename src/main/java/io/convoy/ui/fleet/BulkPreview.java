@@ -13,10 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What an action would do with each of the chosen clusters. */
+/** The effect that a bulk action would have on each selected cluster. */
 record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
 
-    /** Clusters of which the same is to be said. */
+    /** The clusters that share one verdict. */
     record Group(Verdict verdict, List<ClusterName> clusters) {}
 
     BulkPreview {
@@ -55,7 +55,10 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
                 .toList();
     }
 
-    /** What the form brings back, so that nothing is done that nobody has seen: a digest of each verdict, and its clusters. */
+    /**
+     * Returns the preview's fingerprint: the digest of each verdict with its clusters. The form sends it back, so that
+     * only what the user has seen is executed.
+     */
     public String seen() {
         return groups().stream()
                 .map(group -> group.verdict().digest() + ":"
@@ -63,7 +66,7 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
                 .collect(joining(";"));
     }
 
-    /** The clusters of such a text, each with the digest of its verdict. */
+    /** Parses a fingerprint into a map from cluster name to verdict digest. */
     static Map<String, String> digests(String seen) {
         Map<String, String> digests = new HashMap<>();
         for (String group : seen.split(";", -1)) {
@@ -77,7 +80,7 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
         return digests;
     }
 
-    /** What has changed since somebody has seen such a text, one line each; empty where nothing has. */
+    /** Returns one line for each cluster that differs between this preview and an earlier one's fingerprint. */
     List<String> changesSince(String seen) {
         Map<String, String> before = digests(seen);
         List<String> changes = new ArrayList<>();

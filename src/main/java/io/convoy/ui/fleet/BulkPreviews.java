@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds out what an action would do with each of several clusters. */
+/** Determines what a bulk action would do to each selected cluster. */
 @Singleton
 class BulkPreviews {
 

@@ -23,7 +23,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Does the same with several clusters, after it has shown what that means for each of them. */
+/** Previews a bulk action for each selected cluster, and executes it once the user confirms. */
 @Path("/ui/bulk")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -44,17 +44,18 @@ class BulkResource {
     }
 
     /**
-     * What would happen.
+     * The template of the preview.
      *
-     * @param form the address that does it
-     * @param back to the list
-     * @param changes since the caller has agreed to another preview; empty where there was none
+     * @param given the submitted selection
+     * @param form the URL that executes the action
+     * @param back the URL of the cluster list
+     * @param changes the differences from the preview that the user had confirmed; empty for a first preview
      */
     @CheckedTemplate(basePath = "fleet", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record BulkPage(PageView page, BulkPreview preview, BulkForm given, String form, String back, List<String> changes)
             implements TemplateInstance {}
 
-    /** What has happened, where not all went well. */
+    /** The template of the result, which is shown if the action failed or is still running for some clusters. */
     @CheckedTemplate(basePath = "fleet", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ResultPage(PageView page, BulkResult result, String back) implements TemplateInstance {}
 

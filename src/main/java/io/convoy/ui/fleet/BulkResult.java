@@ -9,15 +9,16 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * What became of each cluster.
+ * The result of a bulk action for each cluster.
  *
- * @param ends what went wrong with each that is over, empty where all went well; the others are still being worked on
+ * @param ends the error message for each finished cluster, empty on success; clusters without an entry are still being
+ *     processed
  */
 record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>> ends) {
 
     private static final Logger LOG = Logger.getLogger(BulkResult.class);
 
-    /** One that went wrong, and why. */
+    /** A cluster for which the action failed, and the reason. */
     record Failure(ClusterName cluster, String reason) {}
 
     BulkResult {
@@ -25,7 +26,10 @@ record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>>
         ends = Map.copyOf(ends);
     }
 
-    /** Works on one cluster; what goes wrong is told, and keeps no other from its turn. */
+    /**
+     * Runs the action for one cluster and returns its error message, if any, so that a failure does not stop the other
+     * clusters. Database failures are rethrown.
+     */
     static Optional<String> attempt(ClusterName cluster, Runnable work) {
         try {
             work.run();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Does what a preview has said. One cluster that is refused after all stops no other. */
+/** Executes a previewed bulk action. A cluster that is rejected does not stop the others. */
 @Singleton
 class BulkWork {
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A chosen cluster, with what verdicts depend on.
+ * A cluster that is selected for a bulk action, with the facts on which its verdict depends.
  *
- * @param phase empty for one that is in no wave
- * @param holds that stand, of whatever scope
+ * @param phase empty if the cluster is in no wave
+ * @param holds all active holds, of any scope
  */
 record Candidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> holds) {
 
@@ -26,7 +26,10 @@ record Candidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> holds
         return !STILL.contains(cluster.state());
     }
 
-    /** One that is to move once more has not, whatever its last run says. */
+    /**
+     * Returns whether the cluster has been migrated. A cluster that is due to migrate again does not count, even if its
+     * last run succeeded.
+     */
     boolean hasMoved() {
         return hasRunToItsEnd() && phase.filter(Phase.NOT_STARTED::equals).isEmpty();
     }
@@ -41,7 +44,7 @@ record Candidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> holds
                 .findFirst();
     }
 
-    /** One that keeps others still, too. */
+    /** Returns a hold on the program, or on the cluster's wave or region. */
     Optional<Hold> widerHold() {
         return holds.stream()
                 .filter(hold -> {

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** By what clusters are filtered and counted. */
+/** An attribute by which the cluster list can be filtered and grouped. */
 enum Facet {
     KIND("Kind", cluster -> List.of(cluster.kind())),
     VERSION("Version", cluster -> List.of(cluster.version())),
@@ -23,7 +23,7 @@ enum Facet {
     TEAM("Owner", cluster -> List.of(Objects.requireNonNullElse(cluster.owner().team(), ClusterFilter.NONE)));
 
     private final String title;
-    // It has no state.
+    // The function is stateless, so the enum is immutable.
     @SuppressWarnings("ImmutableEnumChecker")
     private final Function<ClusterSummary, List<String>> values;
 
@@ -33,9 +33,9 @@ enum Facet {
     }
 
     /**
-     * One value that some cluster has.
+     * One value of a facet, with the number of clusters that have it.
      *
-     * @param word as people read it
+     * @param word the display text
      */
     record Value(String name, String word, long clusters, boolean chosen) {}
 
@@ -43,12 +43,12 @@ enum Facet {
         return title;
     }
 
-    /** In the address. */
+    /** Returns the name of the facet's query parameter. */
     public String parameter() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Each value with the number of its clusters, in the order of their names. */
+    /** Returns each value with its number of clusters, ordered by name. */
     List<Value> values(List<ClusterSummary> clusters, String chosen) {
         return clusters.stream()
                 .flatMap(cluster -> values.apply(cluster).stream())

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** What the list of clusters can show beside their names. */
+/** An optional column of the cluster list. */
 enum FleetColumn {
     KIND("Software", false, true, cluster -> cluster.kind() + " " + cluster.version()),
     ENVIRONMENT("Environment", false, false, ClusterSummary::environment),
@@ -27,7 +27,7 @@ enum FleetColumn {
     private final String title;
     private final boolean number;
     private final boolean usual;
-    // It has no state.
+    // The function is stateless, so the enum is immutable.
     @SuppressWarnings("ImmutableEnumChecker")
     private final Function<ClusterSummary, String> text;
 
@@ -38,7 +38,7 @@ enum FleetColumn {
         this.text = text;
     }
 
-    /** Those that are asked for, or the usual ones where nobody asks. */
+    /** Returns the named columns, or the default columns if no names are given. */
     static List<FleetColumn> chosen(List<String> names) {
         return Arrays.stream(values())
                 .filter(column -> names.isEmpty() ? column.usual : names.contains(column.word()))
@@ -53,7 +53,7 @@ enum FleetColumn {
         return number;
     }
 
-    /** In the address; most can be sorted by the same word. */
+    /** Returns the column's name in URLs. For most columns it is also a sort key. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

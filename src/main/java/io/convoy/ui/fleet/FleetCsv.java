@@ -6,7 +6,7 @@ import io.convoy.api.inventory.ClusterSummary;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The list of clusters for spreadsheets (RFC 4180). */
+/** Renders the cluster list as CSV (RFC 4180). */
 final class FleetCsv {
 
     private FleetCsv() {}
@@ -21,7 +21,7 @@ final class FleetCsv {
                 .collect(joining("", heads, ""));
     }
 
-    /** Sizes in bytes, so that a spreadsheet can add them. */
+    /** Returns a cell's value. Sizes are plain byte counts, so that a spreadsheet can sum them. */
     private static String value(ClusterSummary cluster, FleetColumn column) {
         boolean size = column == FleetColumn.SIZE && cluster.dataSize() != null;
         return size ? String.valueOf(cluster.dataSize()) : column.of(cluster);
@@ -31,7 +31,9 @@ final class FleetCsv {
         return cells.map(FleetCsv::cell).collect(joining(",", "", "\r\n"));
     }
 
-    /** Spreadsheets take what begins with one of these for a formula, and carry it out. */
+    /**
+     * Quotes a cell if necessary. Text that a spreadsheet would execute as a formula is prefixed with an apostrophe.
+     */
     static String cell(String text) {
         String harmless = text.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + text : text;
         return harmless.matches("[^\",\r\n]*") ? harmless : '"' + harmless.replace("\"", "\"\"") + '"';

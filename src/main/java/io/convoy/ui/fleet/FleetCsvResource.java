@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** The same list as a file. */
+/** Serves the cluster list as a CSV download. */
 @Path("/ui/clusters.csv")
 @Blocking
 @Produces("text/csv")

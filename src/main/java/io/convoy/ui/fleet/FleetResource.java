@@ -23,7 +23,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** All clusters that the reader may see. */
+/** Serves the list of all clusters that the user may see. */
 @Path("/ui/clusters")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -42,9 +42,9 @@ class FleetResource {
     }
 
     /**
-     * The list, its filters and its groups.
+     * The template of the cluster list with its filters and groups.
      *
-     * @param orders what the reader can do with several clusters at once
+     * @param orders the bulk actions that the user may perform
      */
     @CheckedTemplate(basePath = "fleet", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record FleetPage(PageView page, FleetView fleet, List<FleetRow> rows, List<BulkOrder> orders)
@@ -69,7 +69,7 @@ class FleetResource {
                 Arrays.stream(Facet.values())
                         .filter(facet -> facet.parameter().equals(group))
                         .findFirst(),
-                // A page that has gone since somebody bookmarked it is the last one.
+                // A page number beyond the end, for example from an old bookmark, shows the last page.
                 Math.min(last, Pages.number(number)));
         return new FleetPage(
                 page,

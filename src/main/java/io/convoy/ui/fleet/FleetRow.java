@@ -4,10 +4,10 @@ import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.ui.page.Look;
 import java.util.List;
 
-/** One cluster of the list. */
+/** One row of the cluster list. */
 record FleetRow(String name, Look state, Outlooks.Outlook outlook, List<Cell> cells) {
 
-    /** What a column says of it. */
+    /** The text of one column in a row. */
     record Cell(FleetColumn column, String text) {}
 
     static FleetRow of(ClusterSummary cluster, List<FleetColumn> columns, Outlooks.Outlook outlook) {

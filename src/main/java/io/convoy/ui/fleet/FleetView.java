@@ -9,11 +9,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A part of the list of clusters, and the ways to its other parts.
+ * One page of the cluster list, with the links for paging, sorting and grouping.
  *
- * @param found all that the filter admits, in their order
- * @param fleet all that the reader may see
- * @param number of the page, from 1
+ * @param found the clusters that match the filter, in display order
+ * @param fleet all clusters that the user may see
+ * @param number the one-based page number
  */
 record FleetView(
         List<ClusterSummary> found,
@@ -25,13 +25,13 @@ record FleetView(
 
     static final int ROWS = 50;
 
-    /** A way to sort, or to the same list without one of its filters. */
+    /** A link that sorts the list by a column, or that narrows it to a group. */
     record Link(String title, String word, String address, String order, boolean number) {}
 
-    /** A filter with all that it can be set to. */
+    /** A filter with all its possible values. */
     record Choice(Facet facet, List<Facet.Value> values) {}
 
-    /** Whether the list shows a column. */
+    /** An optional column, and whether it is currently shown. */
     record ColumnChoice(FleetColumn column, boolean chosen) {}
 
     List<FleetRow> rows(Function<ClusterSummary, Outlooks.Outlook> outlooks) {
@@ -64,7 +64,7 @@ record FleetView(
         return List.of(Facet.values());
     }
 
-    /** A link to each group, with its size. */
+    /** Returns a link to each group, with the group's size. */
     public List<Link> groups() {
         return grouping.stream()
                 .flatMap(facet -> facet.values(found, "").stream()
@@ -80,7 +80,7 @@ record FleetView(
                 .toList();
     }
 
-    /** The heads of the table; each sorts by its column, the other way round when it is clicked again. */
+    /** Returns the table headers. Each sorts by its column, and reverses the order when clicked again. */
     public List<Link> heads() {
         Stream<Link> first = Stream.of(head("Cluster", "name", false));
         Stream<Link> chosen = columns.stream().map(column -> head(column.title(), column.word(), column.isNumber()));
@@ -107,19 +107,19 @@ record FleetView(
         return Math.min(found.size(), number * ROWS);
     }
 
-    /** Empty on the first page. */
+    /** Returns the URL of the previous page, or an empty string on the first page. */
     public String previous() {
         return number > 1 ? address.with("page", String.valueOf(number - 1)).toString() : "";
     }
 
-    /** Empty on the last page. */
+    /** Returns the URL of the next page, or an empty string on the last page. */
     public String next() {
         return last() < found.size()
                 ? address.with("page", String.valueOf(number + 1)).toString()
                 : "";
     }
 
-    /** Where something is done with several clusters; the filter goes with it. */
+    /** Returns the URL of the bulk action preview, including the current filter. */
     public String bulk() {
         return address.without("page")
                 .without("group")

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How far the clusters of one page are, or when they will start. */
+/** Loads the run progress or the expected start of each cluster in the list. */
 @Singleton
 class Outlooks {
 
@@ -29,10 +29,11 @@ class Outlooks {
     }
 
     /**
-     * Of one cluster.
+     * The progress or expected start of one cluster.
      *
-     * @param steps of its run; 0 unless one is under way
-     * @param start null where it has started, or nobody knows
+     * @param done the number of completed steps
+     * @param steps the number of steps in the active run; 0 if there is none
+     * @param start the expected start; null if the cluster has started or the time is unknown
      */
     record Outlook(long done, int steps, @Nullable Instant start) {}
 

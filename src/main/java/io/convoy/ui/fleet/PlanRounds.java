@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Makes the plans of many clusters, a few at a time: each takes as long as its cluster takes to answer. Whoever asks for them waits
- * for a while; those that are not made by then are made all the same.
+ * Creates plans for many clusters, a few at a time, because each one has to read its cluster. The caller waits for a
+ * limited time, after which the remaining plans are created in the background.
  */
 @Singleton
 class PlanRounds {
@@ -31,7 +31,7 @@ class PlanRounds {
 
     PlanRounds(Plans plans, BackgroundWork background) {
         this.plans = plans;
-        this.lanes = background.tasks("Making plans in lane");
+        this.lanes = background.tasks("Creating plans in worker");
     }
 
     BulkResult make(List<ClusterName> clusters, Actor by) {

@@ -3,9 +3,10 @@ package io.convoy.ui.fleet;
 import io.convoy.base.Digest;
 
 /**
- * What an action does with a cluster, or why it is left out.
+ * What a bulk action would do to a cluster, or why the cluster is excluded.
  *
- * @param words the same for all clusters that fare the same
+ * @param possible whether the action applies to the cluster
+ * @param words the description, which is identical for all clusters with the same result
  */
 record Verdict(boolean possible, String words) {
 
@@ -17,7 +18,7 @@ record Verdict(boolean possible, String words) {
         return new Verdict(false, words);
     }
 
-    /** Another one as soon as anything else is to be said. */
+    /** Returns a digest that changes whenever the verdict does. */
     String digest() {
         return Digest.of(possible + words).brief();
     }

@@ -4,9 +4,9 @@ import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.WaveState;
 
 /**
- * Says beforehand what would become of a cluster.
+ * Predicts what a bulk action would do to a cluster.
  *
- * @param state of the wave into which clusters are put
+ * @param state the state of the target wave, if the action moves clusters to a wave
  */
 record Verdicts(BulkOrder order, WaveState state) {
 
@@ -45,8 +45,8 @@ record Verdicts(BulkOrder order, WaveState state) {
         }
         return Verdict.will(
                 one.isMoving()
-                        ? "Its run stops at its next safe point, until somebody releases the hold; nothing is undone"
-                        : "It does not start until somebody releases the hold");
+                        ? "Its run stops at its next safe point, until an operator releases the hold; nothing is undone"
+                        : "It does not start until an operator releases the hold");
     }
 
     private static Verdict release(Candidate one) {
@@ -73,7 +73,7 @@ record Verdicts(BulkOrder order, WaveState state) {
         }
         return one.hasRunToItsEnd()
                 ? MOVED
-                : Verdict.will("Its wave continues without it, until somebody includes it again with ./convoy retry");
+                : Verdict.will("Its wave continues without it, until an operator includes it again with ./convoy retry");
     }
 
     private Verdict put(Candidate one) {
@@ -92,6 +92,6 @@ record Verdicts(BulkOrder order, WaveState state) {
                 state == WaveState.PLANNED
                         ? from
                         : from + ". Wave " + order.wave()
-                                + " was started before: the cluster waits until somebody starts the wave again");
+                                + " was started before: the cluster waits until an operator starts the wave again");
     }
 }

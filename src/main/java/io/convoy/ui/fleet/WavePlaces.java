@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts clusters into another wave of the program, all with one change. */
+/** Moves clusters to another wave of the program, in a single program change. */
 @Singleton
 class WavePlaces {
 
@@ -22,14 +22,17 @@ class WavePlaces {
         this.programs = programs;
     }
 
-    /** Those that the program cannot take together with the others, and why. Stores nothing. */
+    /**
+     * Returns the clusters that would make the program invalid if they were moved with the others, each with the
+     * reason. Nothing is stored.
+     */
     Map<ClusterName, String> objections(List<ClusterName> clusters, String wave) {
         Map<ClusterName, String> objections = new HashMap<>();
         Program unused = placed(programs.program().program(), clusters, wave, objections);
         return objections;
     }
 
-    /** Halves what is refused, until it is known whose fault it is. */
+    /** Assigns as many clusters as possible. A rejected list is bisected until the clusters at fault are found. */
     private Program placed(
             Program program, List<ClusterName> clusters, String wave, Map<ClusterName, String> objections) {
         Program changed = program.placing(clusters, wave);

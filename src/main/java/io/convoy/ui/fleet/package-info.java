@@ -1,7 +1,4 @@
-/**
- * The list of all clusters: filtered, sorted, counted, as a page and as CSV; and what people do with several of them at once. Nobody
- * imports it: the container finds what is in it.
- */
+/** The console's cluster list, with filtering, sorting, grouping, CSV export and bulk actions. */
 @NullMarked
 package io.convoy.ui.fleet;
 

@@ -7,13 +7,16 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Feels the pulse for all open pages together: however many there are, the database is asked twice a second, and not at all for none. */
+/**
+ * Polls for changes once for all open pages. The database is queried twice a second regardless of the number of pages,
+ * and not at all if none is open.
+ */
 @ApplicationScoped
 class Beats {
 
     private static final Duration EVERY = Duration.ofMillis(500);
 
-    /** So often a page is told that it is up to date, in beats. */
+    /** The number of polls between two keep-alive events. */
     private static final int ALIVE_EVERY = 10;
 
     private final Pulse pulse;
@@ -33,10 +36,18 @@ class Beats {
                 .toAllSubscribers();
     }
 
-    /** @param news whether the pulse is another one than the page knows */
+    /**
+     * The result of one poll.
+     *
+     * @param pulse the current change token
+     * @param changed whether the token differs from the one that the page last received
+     */
     record Beat(long number, String pulse, boolean news) {}
 
-    /** What a page is told that knows this pulse. Ends with an error where the database is away: the page tries again. */
+    /**
+     * Returns the events for a page that was rendered with the given token. The stream fails if the database is
+     * unavailable, and the page then reconnects.
+     */
     Multi<Beat> after(String known) {
         AtomicReference<String> last = new AtomicReference<>(known);
         Multi<Beat> first = Multi.createFrom()

@@ -16,7 +16,10 @@ import jakarta.ws.rs.sse.Sse;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells an open page that something has changed: it asks for itself again, with the rights of whoever reads it. */
+/**
+ * Notifies open pages of changes through server-sent events. The events carry no content; a page reloads itself with
+ * its user's permissions.
+ */
 @Path("/ui/live")
 @Blocking
 class LiveResource {
@@ -28,10 +31,10 @@ class LiveResource {
     }
 
     /**
-     * One event {@code news} for each change, and one {@code alive} every few seconds.
+     * Sends a {@code news} event for each change, and an {@code alive} event every few seconds.
      *
-     * @param since the pulse with which the page was made
-     * @param last the last one that it was told of, after the connection was lost
+     * @param since the change token with which the page was rendered
+     * @param last the last token that the page received, if it is reconnecting
      */
     @GET
     @Needs(value = Permission.ME_READ, anywhere = true)

@@ -1,4 +1,4 @@
-/** Tells open pages that something has changed. Nobody imports it: the container finds what is in it. */
+/** Notifies open console pages of changes, so that they can refresh. */
 @NullMarked
 package io.convoy.ui.live;
 

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An address of the console with its query, from which links are made that change only a part of it. */
+/** An immutable console URL with its query parameters, from which links that change only one part are derived. */
 public record Address(String path, Map<String, List<String>> query) {
 
     public Address {
@@ -28,7 +28,7 @@ public record Address(String path, Map<String, List<String>> query) {
         return new Address(path, Map.of());
     }
 
-    /** Empty takes the parameter out. */
+    /** Returns a copy with the parameter set. An empty value removes the parameter. */
     public Address with(String name, String value) {
         Map<String, List<String>> changed = new LinkedHashMap<>(query);
         changed.put(name, List.of(value));

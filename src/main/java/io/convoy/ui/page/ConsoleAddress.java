@@ -5,7 +5,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.ObservesAsync;
 import org.jboss.logging.Logger;
 
-/** Tells whoever has started Convoy where its console is. */
+/** Logs the console's URL at startup. */
 @ApplicationScoped
 class ConsoleAddress {
 
@@ -14,7 +14,7 @@ class ConsoleAddress {
     void tell(@ObservesAsync HttpServerStart server) {
         String host = server.options().getHost();
         int port = server.options().getPort();
-        // Tests leave the choice of a port to the system.
+        // In tests the port is 0, so that the operating system chooses one.
         if (port > 0) {
             LOG.infof("The console is at http://%s:%d/", host.equals("0.0.0.0") ? "127.0.0.1" : host, port);
         }

@@ -3,10 +3,12 @@ package io.convoy.ui.page;
 import java.util.Map;
 
 /**
- * How a state is shown: to those who see colours, to those who see shapes, and to those who hear words.
+ * The icon, colour and label of a state. All three are used, so that the state is accessible without colour vision or
+ * with a screen reader.
  *
- * @param icon in {@code icons.svg}
+ * @param icon the symbol's id in {@code icons.svg}
  * @param colour {@code good}, {@code moving}, {@code warn}, {@code bad} or {@code quiet}
+ * @param word the label
  */
 public record Look(String icon, String colour, String word) {
 
@@ -55,12 +57,12 @@ public record Look(String icon, String colour, String word) {
             Map.entry("FAILED", new Look("attention", "bad", "Failed")),
             Map.entry("UNREACHABLE", new Look("attention", "bad", "Not reachable")));
 
-    /** The symbol's address. */
+    /** Returns the URL of the icon. */
     public String symbol() {
         return StaticFiles.address("icons.svg") + "#" + icon;
     }
 
-    /** Of a run, or of a cluster that has had none. */
+    /** Returns the style for a run's state, or for {@code NOT_STARTED} if a cluster has had no run. */
     public static Look ofRun(String state) {
         return of(RUNS, state);
     }

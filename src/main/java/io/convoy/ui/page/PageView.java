@@ -17,15 +17,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What every page shows around its own content; and how templates write times, durations and sizes.
+ * The data that every page needs for its layout, and the template helpers that format times, durations and sizes.
  *
- * @param address of the page itself, with its query: what is asked for again when something has changed
- * @param caller as the audit record names them
- * @param signedIn whether they have shown a token
- * @param zone in which they read times
- * @param theme {@code light}, {@code dark}, or empty for that of their system
- * @param pulse what {@code /ui/live} compares with, see there
- * @param said what has just been done at their wish; empty for nothing
+ * @param address the page's own URL with its query, which is reloaded after a change
+ * @param caller the user's name in the audit record
+ * @param signedIn whether the user has presented a token
+ * @param zone the user's time zone
+ * @param theme {@code light}, {@code dark}, or empty for the system's theme
+ * @param pulse the change token for {@code /ui/live}; empty disables live updates
+ * @param said the flash message about the user's last action; empty if there is none
  */
 public record PageView(
         Section section,
@@ -45,36 +45,39 @@ public record PageView(
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK);
     private static final Duration JUST = Duration.ofSeconds(5);
 
-    /** Those pages that the caller may open. */
+    /** Returns the sections that the user may open. */
     public List<Section> sections() {
         return Arrays.stream(Section.values())
                 .filter(one -> !grants.scopes(one.permission()).isEmpty())
                 .toList();
     }
 
-    /** Whether they may do it anywhere, for example {@code move.stop}; the API decides about each single thing. */
+    /**
+     * Returns whether the user has the permission, such as {@code move.stop}, in any scope. Each action is still
+     * authorised individually.
+     */
     public boolean can(String permission) {
         return Arrays.stream(Permission.values())
                 .filter(one -> one.word().equals(permission))
                 .anyMatch(one -> !grants.scopes(one).isEmpty());
     }
 
-    /** The same page where it must not change by itself: somebody writes in it, or it shows what is shown once. */
+    /** Returns a copy that does not refresh itself, for pages with a form or with content that is shown only once. */
     public PageView still() {
         return new PageView(section, title, address, caller, signedIn, grants, now, zone, theme, "", said);
     }
 
-    /** {@code 5 min ago} or {@code in 2 d 3 h}, with the moment itself for whoever points at it. */
+    /** Renders an instant like {@code 5 min ago} or {@code in 2 d 3 h}, with the exact time as a tooltip. */
     public RawString ago(Instant moment) {
         return time(moment, relative(moment), "relative");
     }
 
-    /** {@code Thu 17 Dec 14:05} in the reader's zone. */
+    /** Renders an instant like {@code Thu 17 Dec 14:05}, in the user's time zone. */
     public RawString at(Instant moment) {
         return time(moment, SHORT.format(moment.atZone(zone)), "moment");
     }
 
-    /** {@code 17 Dec 2026}, for what nobody knows to the minute. */
+    /** Renders an instant like {@code 17 Dec 2026}, for times that are not known to the minute. */
     public RawString day(Instant moment) {
         return time(moment, DAY.format(moment.atZone(zone)), "moment");
     }
@@ -92,37 +95,37 @@ public record PageView(
         return past.isNegative() ? "in " + DurationWords.of(past.negated()) : DurationWords.of(past) + " ago";
     }
 
-    /** {@code 2 min 11 s}. */
+    /** Formats a duration like {@code 2 min 11 s}. */
     public String duration(Duration duration) {
         return DurationWords.of(duration);
     }
 
-    /** {@code 1.4 TiB}. */
+    /** Formats a size like {@code 1.4 TiB}. */
     public String size(long bytes) {
         return sizeWords(bytes);
     }
 
-    /** The same for lists that are made before there is a page. */
+    /** Formats a size like {@link #size}, for code that has no page view. */
     public static String sizeWords(long bytes) {
         return new ByteSize(bytes).toString().replaceFirst("(?=[A-Z])", "\u00a0");
     }
 
-    /** The same page under a name that was found out later. */
+    /** Returns a copy with another title, for a title that depends on the loaded content. */
     public PageView titled(String better) {
         return new PageView(section, better, address, caller, signedIn, grants, now, zone, theme, pulse, said);
     }
 
-    /** For a part of an address. */
+    /** Encodes a value for use in a URL. */
     public String url(Object text) {
         return URLEncoder.encode(String.valueOf(text), StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** The address of a file of the console, which browsers keep until it changes. */
+    /** Returns the versioned URL of a static file, which browsers cache until it changes. */
     public String file(String name) {
         return StaticFiles.address(name);
     }
 
-    /** For lists of which a template shows the first only. */
+    /** Returns a text like {@code 3 more} for a truncated list, or empty if all items are shown. */
     public Optional<String> more(int shown, int all) {
         return all > shown ? Optional.of((all - shown) + " more") : Optional.empty();
     }

@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what all pages have around their content, and leads on to a page after something was done. */
+/** Creates the layout data that all pages share, and the redirects that follow form submissions. */
 @ApplicationScoped
 public class Pages {
 
@@ -39,12 +39,12 @@ public class Pages {
         this.clock = clock;
     }
 
-    /** Which part of a list is asked for with {@code page=}: the first one, where that is no number. */
+    /** Parses the {@code page} query parameter. A missing or invalid value means the first page. */
     public static int number(@Nullable String text) {
         return text != null && text.matches("[1-9]\\d{0,5}") ? Integer.parseInt(text) : 1;
     }
 
-    /** People say why: whoever looks at the audit record in half a year wants to know. */
+    /** Returns the reason from a form, and rejects a blank one, because the audit record needs it. */
     public static String reason(@Nullable String text) {
         if (text == null || text.isBlank()) {
             throw Refusal.invalidAt("/reason", "Say why: the reason is kept in the audit record");
@@ -52,17 +52,22 @@ public class Pages {
         return text;
     }
 
-    /** Of the page that is asked for. */
+    /** Returns the URL of the current request. */
     public Address address() {
         return new Address(uri.getPath(), uri.getQueryParameters());
     }
 
-    /** To be called before a page's content is read, so that no change in between is missed. */
+    /**
+     * Creates the layout data for a page. Call this before reading the page's content, so that live updates miss no
+     * change in between.
+     */
     public PageView of(Section section, String title) {
         return view(section, title, pulse.now());
     }
 
-    /** Of a page that tells of a problem, perhaps of the database itself. */
+    /**
+     * Creates the layout data for an error page. It does not query the database, which may be the cause of the error.
+     */
     PageView ofProblem(String title) {
         return view(Section.TODAY, title, "");
     }
@@ -100,9 +105,9 @@ public class Pages {
     }
 
     /**
-     * The answer to a form: the page that follows, which says what was done.
+     * Returns a redirect to a page that then shows a flash message.
      *
-     * @param path of Convoy's own
+     * @param path a path on this server
      */
     public Response next(String path, String said) {
         String shown = said.length() > LONGEST_SAID ? said.substring(0, LONGEST_SAID) + "…" : said;

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How somebody reads pages; their browser keeps it.
+ * A user's display preferences, which are stored in browser cookies.
  *
- * @param zone of all times
- * @param theme {@code light}, {@code dark}, or empty for that of their system
+ * @param zone the time zone for all times
+ * @param theme {@code light}, {@code dark}, or empty for the system's theme
  */
 public record Preferences(ZoneId zone, String theme) {
 
@@ -30,7 +30,7 @@ public record Preferences(ZoneId zone, String theme) {
         theme = THEMES.contains(theme) ? theme : "";
     }
 
-    /** As written in a form; refused where there is no such time zone. An empty one is UTC. */
+    /** Parses the preferences form. An unknown time zone is rejected, and an empty one means UTC. */
     public static Preferences chosen(String zone, String theme) {
         String name = zone.strip();
         return new Preferences(name.isEmpty() ? UTC : known(name).orElseThrow(() -> unknown(name)), theme);
@@ -45,7 +45,7 @@ public record Preferences(ZoneId zone, String theme) {
                                 .orElse("write one such as Europe/Berlin"));
     }
 
-    /** What the browser does not say, or what no longer exists, is UTC and the system's theme. */
+    /** Reads the preferences from cookies. Missing or invalid values default to UTC and the system's theme. */
     static Preferences of(Function<String, Optional<String>> cookies) {
         return new Preferences(
                 cookies.apply(ZONE).flatMap(Preferences::known).orElse(UTC),

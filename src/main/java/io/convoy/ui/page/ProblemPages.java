@@ -9,7 +9,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import org.jboss.resteasy.reactive.server.ServerResponseFilter;
 
-/** Tells people of a problem in a page, with the words that the API has for it; and keeps pages out of caches. */
+/**
+ * Post-processes the console's responses: it renders API problems as HTML pages, disables caching, and clears a flash
+ * message once it has been shown.
+ */
 class ProblemPages {
 
     private final Pages pages;
@@ -18,7 +21,7 @@ class ProblemPages {
         this.pages = pages;
     }
 
-    /** What went wrong, in words. */
+    /** The template of an error page. */
     @CheckedTemplate(basePath = "page", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ProblemPage(PageView page, ProblemBody problem) implements TemplateInstance {}
 

@@ -4,7 +4,10 @@ import io.convoy.audit.AuditLog;
 import io.convoy.execution.engine.Runs;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** A word that is another one after anything has changed that pages show: every decision and act, every move of a run. */
+/**
+ * Provides a token that changes whenever displayed state changes, that is, with every audit entry and every write to a
+ * run.
+ */
 @ApplicationScoped
 public class Pulse {
 

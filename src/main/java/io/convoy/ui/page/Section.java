@@ -2,7 +2,7 @@ package io.convoy.ui.page;
 
 import io.convoy.identity.roles.Permission;
 
-/** What the navigation lists, and who sees it there. */
+/** A section in the console's navigation, with the permission that is needed to see it. */
 public enum Section {
     TODAY("Now", "/ui", "today", "n", Permission.FLEET_READ),
     FLEET("Fleet", "/ui/clusters", "fleet", "f", Permission.FLEET_READ),
@@ -36,12 +36,12 @@ public enum Section {
         return path;
     }
 
-    /** In {@code icons.svg}. */
+    /** Returns the id of the section's symbol in {@code icons.svg}. */
     public String icon() {
         return icon;
     }
 
-    /** Typed behind {@code g}, it opens the page. */
+    /** Returns the key that opens the section when it is pressed after {@code g}. */
     public String key() {
         return key;
     }

@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32;
 
-/** The console's scripts, styles and pictures, under {@code META-INF/resources/console}. */
+/** Provides the URLs of the console's scripts, styles and images under {@code META-INF/resources/console}. */
 final class StaticFiles {
 
     private static final Map<String, String> ADDRESSES = new ConcurrentHashMap<>();
 
     private StaticFiles() {}
 
-    /** With a checksum of its content: browsers keep files for a day, and ask for another address after an upgrade. */
+    /**
+     * Returns a file's URL with a checksum of its content. Browsers cache files for a day, so the URL must change with
+     * an upgrade.
+     */
     static String address(String name) {
         return ADDRESSES.computeIfAbsent(name, file -> "/console/" + file + "?v=" + checksum(file));
     }

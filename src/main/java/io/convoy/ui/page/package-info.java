@@ -1,4 +1,7 @@
-/** What all pages share: layout, navigation, how times, durations and sizes are written. Its doors are {@link Pages} and {@link PageView}. */
+/**
+ * The parts that all console pages share: layout, navigation and the formatting of times, durations and sizes. Start
+ * with {@link PageSupport} and {@link PageView}.
+ */
 @NullMarked
 package io.convoy.ui.page;
 

@@ -6,13 +6,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Where the palette leads. An action leads to its button, which says what will happen: the palette itself changes nothing. */
+/**
+ * An entry of the command palette. The entry for an action only links to the action's button, so the palette itself
+ * changes nothing.
+ */
 record Destination(String title, String kind, String address) {
 
     private static final int LISTED = 12;
     private static final int MOST_WORDS = 6;
 
-    /** Those that have every word, the shortest first: a cluster stands before those whose names go on. */
+    /**
+     * Returns the entries that contain every word of the query. Shorter titles come first, so that an exact cluster
+     * name precedes longer names.
+     */
     static List<Destination> matching(Stream<Destination> all, String text) {
         List<String> words = Arrays.stream(text.strip().toLowerCase(Locale.ROOT).split("\\s+"))
                 .limit(MOST_WORDS)

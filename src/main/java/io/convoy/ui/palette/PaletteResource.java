@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The command palette: a page of its own, whose list the script shows over any other page. */
+/** Serves the command palette. It is a separate page, whose result list a script overlays on any other page. */
 @Path("/ui/find")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -44,7 +44,7 @@ class PaletteResource {
         this.rights = rights;
     }
 
-    /** What was found. */
+    /** The template of the search results. */
     @CheckedTemplate(basePath = "palette", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record PalettePage(PageView page, String text, List<Destination> found) implements TemplateInstance {}
 

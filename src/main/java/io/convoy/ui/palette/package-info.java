@@ -1,4 +1,4 @@
-/** Finds pages, clusters, waves, runs and what is to be done by a few letters. Its door is {@code /ui/find}. */
+/** The command palette at {@code /ui/find}, which searches pages, clusters, waves, runs and actions. */
 @NullMarked
 package io.convoy.ui.palette;
 

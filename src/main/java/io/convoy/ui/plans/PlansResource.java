@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Which plans wait for a reviewer, and who has approved the others. */
+/** Serves the page that lists the plans awaiting review and the active approvals. */
 @Path("/ui/plans")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -48,12 +48,12 @@ class PlansResource {
     }
 
     /**
-     * The page.
+     * The template of the plans page.
      *
-     * @param waiting for somebody who makes or reviews them
-     * @param open comments that block an approval
-     * @param approvals that stand, the newest first
-     * @param more how many of them are not shown
+     * @param waiting the action items for plans that must be created or reviewed
+     * @param open the unresolved comments, which block an approval
+     * @param approvals the active approvals, newest first
+     * @param more the number of approvals that are not shown
      */
     @CheckedTemplate(basePath = "plans", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record PlansPage(

@@ -30,7 +30,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** One plan as a document; what its reviewer says of it, and their approval. */
+/** Serves the review page of a plan, and handles its forms for comments and approvals. */
 @Path("/ui/clusters/{name}/plans/{revision}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -58,7 +58,7 @@ class ReviewResource {
         this.caller = caller;
     }
 
-    /** The page. */
+    /** The template of the review page. */
     @CheckedTemplate(basePath = "plans", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ReviewPage(PageView page, ReviewView plan) implements TemplateInstance {}
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A revision with everything that was said of it, as the page tells it. */
+/** A plan revision with its comments and approval, prepared for the review page. */
 final class ReviewView {
 
     private final PlanReview review;
@@ -29,13 +29,18 @@ final class ReviewView {
         this.approved = review.approvedSteps();
     }
 
-    /** A phase. */
+    /** One phase of the plan. */
     record Chapter(int number, String heading, Duration expected, List<Group> groups) {}
 
-    /** Steps alike: the first ones in full, the others in a line each. */
+    /**
+     * A group of similar steps.
+     *
+     * @param whole the first steps, which are shown in full
+     * @param folded the remaining steps, which are shown as one line each
+     */
     record Group(List<StepRow> whole, List<StepRow> folded) {}
 
-    /** What is another than in the approved revision. */
+    /** A step that differs from the approved revision. */
     record Change(String kind, String what, List<String> fields) {}
 
     public String cluster() {
@@ -98,7 +103,7 @@ final class ReviewView {
         return review.openComments();
     }
 
-    /** About the whole plan. */
+    /** Returns the comments on the plan as a whole. */
     public List<PlanComment> comments() {
         return review.comments(Optional.empty());
     }
@@ -107,7 +112,7 @@ final class ReviewView {
         return plan().overview().map(Stage::of).orElse(List.of());
     }
 
-    /** Keyspaces or topics, the largest first. */
+    /** Returns the keyspaces or topics, largest first. */
     public List<Overview.Share> contents() {
         return plan().overview().map(Overview::data).orElse(List.of());
     }
@@ -161,7 +166,7 @@ final class ReviewView {
                 + field.now().orElse("gone");
     }
 
-    /** Facts about the cluster that were others when the approved revision was made. */
+    /** Returns the facts about the cluster that have changed since the approved revision was created. */
     public List<String> facts() {
         return review.difference().stream()
                 .flatMap(difference -> difference.facts().stream())

@@ -4,7 +4,7 @@ import io.convoy.plan.model.Overview;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The datacenters of a cluster at one stage of its move. */
+/** The datacenters of a cluster before, during or after its migration. */
 record Stage(String title, List<Side> sides) {
 
     /** A datacenter, and whether the plan creates it. */

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One step, as the page tells it.
+ * One step on the review page.
  *
- * @param approved whether it is the same in the approved revision
+ * @param approved whether the step is unchanged from the approved revision
  */
 record StepRow(StepText text, boolean approved, List<PlanComment> comments) {
 
@@ -34,7 +34,7 @@ record StepRow(StepText text, boolean approved, List<PlanComment> comments) {
         return text.command().orElse("");
     }
 
-    /** What its undo brings about; of a step without one, why it has none. */
+    /** Describes the result of the step's undo or, if it has none, why not. */
     public RawString undo() {
         return html(text.undone().map(state -> state + " ").orElse("") + text.undoNote());
     }

@@ -1,4 +1,4 @@
-/** Plans as their reviewers read, comment and approve them. Nobody imports it: the container finds what is in it. */
+/** The console's pages on which reviewers read, comment on and approve plans. */
 @NullMarked
 package io.convoy.ui.plans;
 

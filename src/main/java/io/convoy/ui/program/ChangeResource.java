@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the program, and shows beforehand what that would do. */
+/** Serves the program editor, which previews the effect of a change before it is saved. */
 @Path("/ui/program/change")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -60,15 +60,15 @@ class ChangeResource {
         this.caller = caller;
     }
 
-    /** What somebody has written: the whole program, over which version, and why. */
+    /** The content of the editor: the whole program, the version on which it is based, and a comment. */
     record Draft(String document, long version, String comment) {}
 
     /**
-     * The page.
+     * The template of the editor.
      *
-     * @param trial what the draft would do; null where nobody has asked, and where it is refused
-     * @param refused why; empty where it is not
-     * @param problems each with its line
+     * @param trial the draft's effect; null if no preview was requested or the draft was rejected
+     * @param refused why the draft was rejected; empty if it was not
+     * @param problems the draft's problems, each with its line
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ChangePage(
@@ -115,7 +115,7 @@ class ChangeResource {
                 .collect(Collectors.joining(";")));
     }
 
-    /** How much sooner the program would end without each of its limits and rules. */
+    /** The template that shows how much earlier the program would end without each of its limits and rules. */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record CostsPage(PageView page, List<LimitCost> costs) implements TemplateInstance {}
 
@@ -160,7 +160,7 @@ class ChangeResource {
         }
     }
 
-    /** Browsers send lines as mail has them. */
+    /** Creates a draft from the form, normalising the CRLF line endings that browsers send. */
     private static Draft draft(@Nullable String document, long version, @Nullable String comment) {
         return new Draft(
                 document == null ? "" : document.replace("\r\n", "\n"), version, comment == null ? "" : comment);

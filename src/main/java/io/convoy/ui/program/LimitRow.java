@@ -11,17 +11,20 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A limit now and in the last week.
+ * The current usage of a limit, and its history over the last week.
  *
- * @param bars a path of SVG with one stroke for each hour, in a box that is as wide as the week has hours and 20 high
- * @param fullHours in how many hours it was seen full
+ * @param bars an SVG path with one bar per hour, in a box that is one unit per hour wide and 20 units high
+ * @param fullHours the number of hours in which the limit was reached
  */
 record LimitRow(LimitUse use, String bars, long fullHours) {
 
     private static final int HEIGHT = 20;
     private static final int LISTED = 50;
 
-    /** Those that are full first: a limit by label may have thousands of values. */
+    /**
+     * Returns a limited number of rows, with the reached limits first, because a limit by label may have thousands of
+     * values.
+     */
     static List<LimitRow> of(List<LimitUse> limits, List<LimitSample> week, Instant now) {
         Map<String, List<LimitSample>> samples = week.stream().collect(Collectors.groupingBy(LimitSample::limit));
         return limits.stream()

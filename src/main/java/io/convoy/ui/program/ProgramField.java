@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number, a length of time or a date of the program, as a field of a form.
+ * A form field for one number, duration or date in the program.
  *
- * @param path as a what-if names it: {@code waves.0.soak}
- * @param label the same with names instead of places: {@code waves › pilot › soak}
+ * @param path the field's path in a what-if change, such as {@code waves.0.soak}
+ * @param label the path with names instead of indexes, such as {@code waves › pilot › soak}
  */
 record ProgramField(String path, String label, String value) {
 
@@ -54,7 +54,10 @@ record ProgramField(String path, String label, String value) {
         return item.path("name").asText(item.path("by").asText(String.valueOf(place + 1)));
     }
 
-    /** What somebody has changed who sent this for it; a field that was emptied is taken out. */
+    /**
+     * Returns the what-if change for a submitted value, or empty if it is unchanged. An emptied field is removed from
+     * the program.
+     */
     Optional<String> change(@Nullable String sent) {
         return Optional.ofNullable(sent)
                 .map(String::strip)

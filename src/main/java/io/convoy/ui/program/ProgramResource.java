@@ -29,13 +29,13 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The program on an axis of time, as a picture and as a table. */
+/** Serves the program's timeline, as a Gantt chart and as a table. */
 @Path("/ui/program")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
 class ProgramResource {
 
-    /** A program of so few clusters is shown with all of them. */
+    /** All waves are expanded by default if the program has at most this many clusters. */
     private static final int FEW = 60;
 
     private final Pages pages;
@@ -53,11 +53,11 @@ class ProgramResource {
     }
 
     /**
-     * The page.
+     * The template of the program page.
      *
-     * @param zooms to choose from
-     * @param end likely end of the program; null while it is unknown
-     * @param latest by which it has ended nine times out of ten
+     * @param zooms the available zoom levels
+     * @param end the program's P50 end; null while it is unknown
+     * @param latest the program's P90 end
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ProgramPage(
@@ -72,7 +72,7 @@ class ProgramResource {
             List<HoldRow> holds)
             implements TemplateInstance {}
 
-    /** A hold in a sentence. */
+    /** An active hold with its description. */
     record HoldRow(String scope, String words) {}
 
     @GET
@@ -103,7 +103,10 @@ class ProgramResource {
                         .toList());
     }
 
-    /** Those that were asked for; else all of a small program, and of a large one none. */
+    /**
+     * Returns which waves are expanded: the requested ones or, by default, all waves of a small program and none of a
+     * large one.
+     */
     private static Predicate<String> shown(Timeline timeline, List<String> open) {
         boolean few = timeline.waves().stream()
                         .map(Wave::clusters)

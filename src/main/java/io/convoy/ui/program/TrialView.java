@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a changed program would do, as the page tells it. */
+/** The predicted effect of a program change, prepared for the editor page. */
 record TrialView(Trial trial) {
 
     private static final int SHOWN = 50;
 
-    /** When something ends now, and when it would. */
+    /** The expected end of a program, wave or cluster, before ({@code now}) and after ({@code then}) the change. */
     record Row(Shift shift) {
 
         public String name() {
@@ -43,7 +43,7 @@ record TrialView(Trial trial) {
         }
     }
 
-    /** One line of the program. */
+    /** One line of the program's diff. */
     record Line(LineChange change) {
 
         public String sign() {

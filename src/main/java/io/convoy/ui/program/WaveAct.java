@@ -7,14 +7,15 @@ import io.convoy.wave.timeline.Timeline.Progress;
 import java.util.List;
 
 /**
- * What somebody can do with a wave, and what will happen then.
+ * An action that an operator can take on a wave, with its consequences.
  *
- * @param word in the address
- * @param will happen, one line each
+ * @param word the action's name in the URL
+ * @param verb the button's label
+ * @param will the consequences, one per line
  */
 record WaveAct(String word, String verb, Permission permission, List<String> will) {
 
-    /** Those that the wave's state admits. */
+    /** Returns the actions that the wave's state allows. */
     static List<WaveAct> of(Timeline.Wave wave) {
         String ahead = Counted.of(wave.count(Progress::isAhead), "cluster")
                 + " may start, each as soon as its plan is approved and windows, limits and holds allow it.";

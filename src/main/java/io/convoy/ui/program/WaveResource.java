@@ -24,7 +24,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** One wave: what its clusters wait for, and the buttons that start and stop it. */
+/**
+ * Serves the page of one wave, which shows what its clusters wait for, and handles the buttons that start and stop it.
+ */
 @Path("/ui/waves/{name}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -40,7 +42,7 @@ class WaveResource {
         this.orders = orders;
     }
 
-    /** Its clusters, and what can be done with it. */
+    /** The template of the wave page, with its clusters and available actions. */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record WavePage(PageView page, WaveRow wave, List<WaveAct> acts) implements TemplateInstance {}
 

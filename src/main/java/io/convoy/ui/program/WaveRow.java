@@ -11,15 +11,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the chart says of a wave, as a line of a table.
+ * One wave of the Gantt chart as a table row.
  *
- * @param open whether its clusters are shown, too
+ * @param open whether the wave's clusters are listed too
  */
 record WaveRow(Wave wave, boolean open) {
 
     private static final int LISTED = 200;
 
-    /** The same of a cluster. */
+    /** One cluster of the Gantt chart as a table row. */
     record ClusterRow(Bar bar) {
 
         public String name() {
@@ -77,7 +77,7 @@ record WaveRow(Wave wave, boolean open) {
         return wave.end().latest().orElse(null);
     }
 
-    /** Whether it has more clusters than a page lists. */
+    /** Returns whether the list of clusters is truncated. */
     public boolean isCut() {
         return open && all() > LISTED;
     }

@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** How much of the program the chart shows. */
+/** The time range that the program's Gantt chart shows. */
 enum Zoom {
     HOURS("12 hours", Duration.ofHours(12)),
     DAYS("3 days", Duration.ofDays(3)),
     WEEKS("4 weeks", Duration.ofDays(28)),
     MONTHS("3 months", Duration.ofDays(91)),
-    /** From its first beginning to its expected end. */
+    /** The whole program, from its first start to its expected end. */
     ALL("All", Duration.ofDays(366));
 
-    /** So much of what is shown has passed already. */
+    /** A quarter of the visible range lies in the past. */
     private static final int PAST = 4;
 
     private final String words;
@@ -38,7 +38,7 @@ enum Zoom {
         return new Span(from, from.plus(length));
     }
 
-    /** In addresses. */
+    /** Returns the zoom level's name in URLs. */
     public String id() {
         return name().toLowerCase(java.util.Locale.ROOT);
     }

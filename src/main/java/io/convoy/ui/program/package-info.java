@@ -1,4 +1,4 @@
-/** The program as a Gantt chart, and what a change to it would do. Nobody imports it: the container finds what is in it. */
+/** The console's pages for the program: its Gantt chart, waves, holds and editor. */
 @NullMarked
 package io.convoy.ui.program;
 

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Who did what, when and why: searched, and followed from one decision to all that came of it. */
+/** Serves the audit pages, which search the audit record and show the consequences of one entry. */
 @Path("/ui/audit")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -47,16 +47,16 @@ class AuditResource {
     }
 
     /**
-     * Entries that somebody looks for.
+     * The template of the search page.
      *
-     * @param search what they have asked for, by the names of the form's fields
-     * @param older the address of the entries before these; empty where there are none
+     * @param search the search criteria by form field name
+     * @param older the URL of the next page of older entries; empty if there is none
      */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record AuditPage(PageView page, Map<String, String> search, List<AuditRow> entries, String older)
             implements TemplateInstance {}
 
-    /** One entry, and what followed from it. */
+    /** The template that shows one entry and the entries that resulted from it. */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ConsequencesPage(PageView page, AuditRow first, List<AuditRow> entries) implements TemplateInstance {}
 

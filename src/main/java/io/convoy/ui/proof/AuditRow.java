@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One entry of the audit record, as a line of a table. */
+/** One audit entry as a table row. */
 record AuditRow(AuditEntry entry) {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -34,7 +34,7 @@ record AuditRow(AuditEntry entry) {
         return entry.act().subject();
     }
 
-    /** Its details as {@code name: value}. */
+    /** Returns the entry's details as {@code name: value} pairs, truncated if they are long. */
     public String details() {
         List<String> words = new ArrayList<>();
         try {

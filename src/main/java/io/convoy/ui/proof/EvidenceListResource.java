@@ -24,7 +24,7 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Clusters of which something was proven. */
+/** Serves the list of clusters that have an evidence report. */
 @Path("/ui/evidence")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -42,7 +42,7 @@ class EvidenceListResource {
         this.rights = rights;
     }
 
-    /** The newest run of a cluster. */
+    /** A row that summarises a cluster's latest run. */
     record ProofRow(String cluster, String outcome, String wave, Instant at) {
 
         static ProofRow of(Run run) {
@@ -54,7 +54,12 @@ class EvidenceListResource {
         }
     }
 
-    /** Clusters of which something was proven. */
+    /**
+     * The template of the list.
+     *
+     * @param text the name filter
+     * @param all the number of matches, including those not shown
+     */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record EvidenceListPage(PageView page, String text, List<ProofRow> clusters, int all) implements TemplateInstance {}
 

@@ -23,7 +23,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** What was proven of a cluster, to read and to hand out. */
+/** Serves a cluster's evidence report, as a page and as a download. */
 @Path("/ui/clusters/{name}/evidence")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -39,7 +39,7 @@ class EvidenceResource {
         this.caller = caller;
     }
 
-    /** The evidence of one cluster. */
+    /** The template of a cluster's evidence page. */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record EvidencePageOf(PageView page, String cluster, RawString report) implements TemplateInstance {}
 

@@ -1,4 +1,4 @@
-/** What was proven of clusters, and who did what: evidence and the audit record. Nobody imports it: the container finds what is in it. */
+/** The console's pages for evidence reports and the audit record. */
 @NullMarked
 package io.convoy.ui.proof;
 

@@ -12,17 +12,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What the clients of the run's cluster have felt.
+ * The client latency of a run's cluster, prepared for the run page.
  *
- * @param moments the latest first
- * @param chart the same as a picture
+ * @param moments the samples, latest first
+ * @param chart the samples as an SVG chart
  */
 record ClientsView(List<Moment> moments, RawString chart) {
 
-    /** Samples that a page shows: more than a picture has room for helps nobody. */
+    /** The maximum number of samples on the page. The chart has no space for more. */
     static final int MOST = 200;
 
-    /** Empty where nobody has told yet. */
+    /** Returns the view, or empty if there are no samples yet. */
     static Optional<ClientsView> of(List<Sample> samples, ZoneId zone) {
         if (samples.isEmpty()) {
             return Optional.empty();
@@ -52,7 +52,7 @@ record ClientsView(List<Moment> moments, RawString chart) {
         return moments.get(0);
     }
 
-    /** A sample in words. */
+    /** One sample, formatted for the table. */
     record Moment(Instant at, ClientLatency latency) {
 
         public String median() {

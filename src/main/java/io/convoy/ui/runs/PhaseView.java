@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Steps of a run that belong together.
+ * The consecutive steps of a run that belong to one phase.
  *
- * @param number from 1
+ * @param number the phase's one-based position
  */
 record PhaseView(int number, String name, List<StepView> steps) {
 
     private static final Set<String> ACTIVE = Set.of("UNDER_WAY", "FAILED", "UNDOING");
 
-    /** In the order of the steps; a phase that comes up again later is one of its own. */
+    /** Groups consecutive steps by phase. A phase name that recurs later starts a new group. */
     static List<PhaseView> of(List<StepView> steps) {
         List<PhaseView> phases = new ArrayList<>();
         int begin = 0;
@@ -60,7 +60,7 @@ record PhaseView(int number, String name, List<StepView> steps) {
         return Look.ofStep(undone ? "UNDONE" : done() > 0 ? "UNDER_WAY" : "PENDING");
     }
 
-    /** So far, and what is expected of the steps to come. */
+    /** Returns the time spent on the started steps plus the expected time of the pending ones. */
     public Duration length() {
         return steps.stream()
                 .map(step -> step.status().equals("PENDING") ? step.expected() : took(step))

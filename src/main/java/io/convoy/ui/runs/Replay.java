@@ -18,17 +18,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A run as it stood after one of its events, which are the beginnings and ends of its attempts.
+ * The state of a run after one of its events. The events are the starts and ends of its attempts.
  *
- * @param number of that event, from 1; 0 where nothing has happened yet
- * @param events how many there are
- * @param latest that event and those just before it, the newest first
+ * @param number the event's one-based number; 0 if nothing has happened yet
+ * @param events the total number of events
+ * @param latest this event and those just before it, newest first
  */
 record Replay(int number, int events, List<PhaseView> phases, List<Event> latest) {
 
     private static final int LISTED = 30;
 
-    /** @param status of the step afterwards */
+    /**
+     * The start or end of an attempt.
+     *
+     * @param status the step's status after the event
+     */
     record Event(Instant at, PlannedStep step, Status status, List<String> notes) {
 
         public Look look() {
@@ -37,7 +41,7 @@ record Replay(int number, int events, List<PhaseView> phases, List<Event> latest
     }
 
     static Replay of(List<StepReport> steps, int wanted) {
-        // One attempt ends before the next one begins, also within the same instant.
+        // Sort whole attempts, so that one ends before the next starts even at the same instant.
         List<Event> all = steps.stream()
                 .flatMap(step -> step.attempts().stream().map(attempt -> events(step.planned(), attempt)))
                 .sorted(Comparator.comparing(pair -> pair.get(0).at()))

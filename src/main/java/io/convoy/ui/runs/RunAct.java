@@ -17,19 +17,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What somebody can do with a run, and what will happen then.
+ * An action that an operator can take on a run, with its consequences.
  *
- * @param word in the address
- * @param title names the cluster: nobody shall take one page for another
- * @param will happen, one line each
- * @param steps that will be taken back, in their order; empty for all else
+ * @param word the action's name in the URL
+ * @param title the label; it names the cluster, so that the operator does not confuse two pages
+ * @param will the consequences, one per line
+ * @param steps the steps that a rollback would undo, in that order; empty for other actions
  */
 record RunAct(
         String word, String title, Permission permission, boolean dangerous, List<String> will, List<String> steps) {
 
     private static final int SHOWN = 30;
 
-    /** Those that the run's state admits. */
+    /** Returns the actions that the run's state allows. */
     static List<RunAct> of(RunReport report) {
         if (!(report.run().state() instanceof RunState.Active at)) {
             return List.of();

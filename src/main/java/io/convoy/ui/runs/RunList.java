@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A part of the list of runs.
+ * One page of the run list.
  *
- * @param all that the reader may see, the newest first
- * @param state of which runs are listed; empty for any
- * @param number of the page, from 1
+ * @param all the runs that the user may see, newest first
+ * @param state the state by which runs are filtered; empty for all states
+ * @param number the one-based page number
  */
 record RunList(List<Run> all, String state, int number, Address address) {
 
     private static final int ROWS = 50;
 
-    /** One run. */
+    /** One row of the run list. */
     record Row(Run run) {
         public Look look() {
             return Look.ofRun(run.state().word());
         }
     }
 
-    /** A state with the number of its runs. */
+    /** A link that filters by one state, with the number of runs in that state. */
     record Group(Look look, long runs, String address, boolean chosen) {}
 
     private List<Run> found() {
@@ -60,12 +60,12 @@ record RunList(List<Run> all, String state, int number, Address address) {
                 .toList();
     }
 
-    /** Empty on the first page. */
+    /** Returns the URL of the previous page, or an empty string on the first page. */
     public String previous() {
         return number > 1 ? address.with("page", String.valueOf(number - 1)).toString() : "";
     }
 
-    /** Empty on the last page. */
+    /** Returns the URL of the next page, or an empty string on the last page. */
     public String next() {
         return found().size() > number * ROWS
                 ? address.with("page", String.valueOf(number + 1)).toString()

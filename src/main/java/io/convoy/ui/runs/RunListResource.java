@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** All runs that the reader may see. */
+/** Serves the list of all runs that the user may see. */
 @Path("/ui/runs")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -38,7 +38,7 @@ class RunListResource {
         this.rights = rights;
     }
 
-    /** The newest run first. */
+    /** The template of the run list, newest run first. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record RunListPage(PageView page, RunList list) implements TemplateInstance {}
 

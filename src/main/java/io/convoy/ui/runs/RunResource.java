@@ -30,7 +30,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** One run: what it does, and what people can do with it. */
+/** Serves the page of one run, and handles the forms that control it. */
 @Path("/ui/runs/{id}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -61,7 +61,9 @@ class RunResource {
         this.abandonment = abandonment;
     }
 
-    /** Phases, the present step, the steps of one phase, and buttons that say what they will do. */
+    /**
+     * The template of the run page: its phases, the current step, the steps of one phase, and the available actions.
+     */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record RunPage(
             PageView page, RunView view, @Nullable ClientsView clients, Surroundings.Others others, WaysOut waysOut)
@@ -85,7 +87,7 @@ class RunResource {
                 WaysOut.of(report, overrides.findRequirement(report.run()), abandonment.listLeftovers(report.run())));
     }
 
-    /** The run as it stood after one of its events. */
+    /** The template that shows the run's state after one of its events. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ReplayPage(PageView page, Run run, Replay replay) implements TemplateInstance {}
 

@@ -14,11 +14,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run, and one of its phases in detail.
+ * A run with one of its phases in detail, prepared for the run page.
  *
- * @param reason why it stands as it does, as far as the reader may know; may be empty
- * @param question that it asks a person now; null for none
- * @param instructions what its step waits for the operator to do
+ * @param reason why the run is in its state, redacted for the user; may be empty
+ * @param present the current step; null if there is none
+ * @param question the question that the run asks an operator now; null if there is none
+ * @param instructions what the current step needs the operator to do
  * @param shown the phase whose steps are listed
  */
 record RunView(
@@ -31,7 +32,7 @@ record RunView(
         PhaseView shown,
         List<RunAct> acts) {
 
-    /** A step that waits for a person's word. */
+    /** A step that waits for an operator's answer. */
     record Question(String step, String title, String why) {}
 
     static RunView of(RunReport report, String reason, Optional<Integer> phase, Instant now) {
@@ -61,7 +62,7 @@ record RunView(
                 : Optional.empty();
     }
 
-    /** Where something happens, or the first that is still to come, or the last. */
+    /** Returns the active phase or, failing that, the first unfinished one, or else the last. */
     private static PhaseView usual(List<PhaseView> phases) {
         return phases.stream()
                 .filter(PhaseView::isActive)
@@ -85,7 +86,7 @@ record RunView(
         boolean back = run.state().currentDirection() == RunState.Direction.BACK;
         Optional<Step> step = run.state().currentDirection().selectStep(at.planned());
         return step.filter(Step::asksPerson)
-                // Also during each look at the step, or the form would vanish under whoever is writing in it.
+                // Keep the question during each poll too, or the form would vanish while the operator is typing.
                 .filter(asking -> run.state().isDriven())
                 .map(asking -> new Question(
                         at.planned().id().value(),

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A step of a run as its page shows it. */
+/** One step on the run page. */
 record StepRow(StepView step) {
 
     private static final int ATTEMPTS_SHOWN = 10;
 
-    /** Less says nothing of what is left. */
+    /** Below this progress, an estimate of the remaining time would be meaningless. */
     private static final double MEASURABLE = 0.02;
 
     public Look look() {
@@ -28,13 +28,13 @@ record StepRow(StepView step) {
         return PhaseView.took(step);
     }
 
-    /** The newest ones. */
+    /** Returns the most recent attempts. */
     public List<AttemptView> attempts() {
         List<AttemptView> all = step.attempts();
         return all.subList(Math.max(0, all.size() - ATTEMPTS_SHOWN), all.size());
     }
 
-    /** Whether there is more to tell of them than the step itself does. */
+    /** Returns whether the step has had more than one attempt. */
     public boolean wasRepeated() {
         return step.attempts().size() > 1;
     }
@@ -43,7 +43,7 @@ record StepRow(StepView step) {
         return step.progress().orElse(null);
     }
 
-    /** In hundredths, of what is measured; null where nothing is. */
+    /** Returns the progress in percent, or null if it is not measured. */
     public @Nullable Long percent() {
         return step.progress()
                 .filter(progress -> progress.fraction().isPresent())
@@ -51,21 +51,21 @@ record StepRow(StepView step) {
                 .orElse(null);
     }
 
-    /** If it goes on as it has; null where that cannot be told. */
+    /** Returns the remaining time at the rate so far, or null if it cannot be estimated. */
     public @Nullable Duration left() {
         double done =
                 step.progress().map(progress -> progress.fraction().orElse(0)).orElse(0.0);
         return done < MEASURABLE ? null : Duration.ofSeconds(Math.round(step.seconds() * (1 - done) / done));
     }
 
-    /** Each node's share. */
+    /** Returns the progress of each node. */
     public List<PartRow> parts() {
         return step.progress()
                 .map(progress -> progress.parts().stream().map(PartRow::of).toList())
                 .orElse(List.of());
     }
 
-    /** One node's share; {@code percent} is null where it is not measured. */
+    /** The progress of one node. {@code percent} is null if it is not measured. */
     record PartRow(String name, String detail, @Nullable Long percent) {
         static PartRow of(Progress.Part part) {
             return new PartRow(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Collects what others do and feel while a run moves their cluster. */
+/** Loads what happens around a run: client latency, drift, open permits and webhook deliveries. */
 @Singleton
 class Surroundings {
 
@@ -32,10 +32,15 @@ class Surroundings {
         this.deliveries = deliveries;
     }
 
-    /** @param calls the newest ones */
+    /**
+     * The activity of other parties during a run.
+     *
+     * @param changes the reported drift
+     * @param calls the most recent webhook deliveries
+     */
     record Others(List<ToldChanges.ToldChange> changes, List<Permit> permits, List<Call> calls) {}
 
-    /** A message to a webhook, without the answer's words: those are for administrators. */
+    /** One webhook delivery. The response text is omitted, because only administrators may read it. */
     record Call(Instant at, String type, String receiver, String verdict) {
 
         static Call of(Delivery sent) {

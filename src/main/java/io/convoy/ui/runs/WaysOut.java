@@ -11,11 +11,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the page of a run offers when the run is stuck, and what an abandoned run has left.
+ * The options that the run page offers for a stuck run, and the leftovers of an abandoned one.
  *
+ * @param isOpen whether the run has not ended
  * @param step the id of the step that can be overridden; null if there is none
- * @param losses what its override has to name
- * @param liftsGuard whether Convoy carries the step out after the override
+ * @param losses the losses that an override must name
+ * @param liftsGuard whether Convoy executes the step after the override
+ * @param left what an abandoned run has left behind
  */
 record WaysOut(
         boolean isOpen,

@@ -1,4 +1,4 @@
-/** Runs: a list of them, and one with its phases, steps and what people can do. Nobody imports it: the container finds what is in it. */
+/** The console's pages for runs: the run list, and each run with its phases, steps and actions. */
 @NullMarked
 package io.convoy.ui.runs;
 

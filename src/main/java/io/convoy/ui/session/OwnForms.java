@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses what changes something unless a page of the console has sent it: a browser adds the session to forms of any site. */
+/** Prevents cross-site request forgery by rejecting state-changing console requests that come from another origin. */
 class OwnForms {
 
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
@@ -28,9 +28,10 @@ class OwnForms {
     }
 
     /**
-     * Browsers say from where a request comes in one of these headers, and pages cannot forge them.
+     * Returns whether a request comes from this server's own pages, judging by headers that a page cannot forge.
      *
-     * @param site the header {@code Sec-Fetch-Site}; absent over HTTP to other machines, and in old browsers
+     * @param fetchSite the {@code Sec-Fetch-Site} header, which old browsers omit and which is absent over plain HTTP
+     *     to other hosts
      */
     static boolean isOwn(@Nullable String site, @Nullable String origin, @Nullable String authority) {
         if (site != null) {

@@ -15,7 +15,10 @@ import java.util.Optional;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out by their session who asks for a page, before the API's own rules decide what they may do; leads others to the door. */
+/**
+ * Authenticates console requests by their session cookie, before the API's authorisation rules apply. If authentication
+ * is required, requests without a session are redirected to the sign-in page.
+ */
 class SessionFilter {
 
     private final Sessions sessions;
@@ -28,7 +31,9 @@ class SessionFilter {
         this.caller = caller;
     }
 
-    /** After those that answer without a thread of their own, and before it is asked what the caller may do. */
+    /**
+     * Identifies the caller. The priority places this filter after the non-blocking filters and before authorisation.
+     */
     @ServerRequestFilter(priority = Priorities.AUTHENTICATION + 10)
     @Nullable
     Response identify(ContainerRequestContext request) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Signs people in to the console with a token of theirs. */
+/** Signs users in to the console with an API token. */
 @Path("/sign-in")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -40,10 +40,10 @@ class SignInResource {
     }
 
     /**
-     * The door.
+     * The template of the sign-in page.
      *
-     * @param next the page that follows
-     * @param problem why nobody was let in; empty at first
+     * @param next the path to open after signing in
+     * @param problem why the last attempt failed; empty before the first
      */
     @CheckedTemplate(basePath = "session", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record SignInPage(String next, String problem) implements TemplateInstance {}
@@ -83,7 +83,7 @@ class SignInResource {
                 .build();
     }
 
-    /** Only to pages of the console itself. */
+    /** Returns the path if it belongs to the console, and the home page otherwise. This prevents open redirects. */
     static String own(@Nullable String next) {
         return next != null
                         && next.matches("/ui([/?][-\\w.~!$&'()*+,;=:@/?%]*)?")

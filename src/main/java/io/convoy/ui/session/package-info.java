@@ -1,4 +1,4 @@
-/** Signing in and out, and refusing forms of other sites. Nobody imports it: the container finds what is in it. */
+/** Console sessions: signing in and out, and protection against cross-site request forgery. */
 @NullMarked
 package io.convoy.ui.session;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a running cluster into an inventory file, to be completed and imported. */
+/** Discovers a running cluster and returns it as an inventory file, which the operator completes and imports. */
 @Path("/ui/settings/discovery")
 @Blocking
 class DiscoveryResource {

@@ -32,7 +32,7 @@ import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
-/** Imports an inventory in two steps: first it is shown what that would change. */
+/** Imports an inventory in two steps: a preview of the changes, and then the import itself. */
 @Path("/ui/settings/import")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -47,9 +47,9 @@ class ImportResource {
     }
 
     /**
-     * What an import would change.
+     * The template of the import preview.
      *
-     * @param content of the file in Base64, to be sent again by whoever agrees
+     * @param content the file in Base64, which the confirmation form sends again
      */
     @CheckedTemplate(basePath = "settings", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ImportPage(PageView page, String name, String content, String fleet, InventoryImport result)

@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** In which colours and time zone somebody reads. */
+/** Stores a user's theme and time zone in browser cookies. */
 @Path("/ui/settings/preferences")
 @Blocking
 class PreferencesResource {

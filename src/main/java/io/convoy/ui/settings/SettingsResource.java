@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** What there is to set up, as far as the reader may see it. */
+/** Serves the settings page, with the sections that the user may see. */
 @Path("/ui/settings")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -48,10 +48,10 @@ class SettingsResource {
     }
 
     /**
-     * The page.
+     * The template of the settings page.
      *
-     * @param own roles of the reader
-     * @param roles that a new token may have
+     * @param own the user's own roles
+     * @param roles the roles that a new token can have
      */
     @CheckedTemplate(basePath = "settings", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record SettingsPage(
@@ -81,7 +81,7 @@ class SettingsResource {
         return caller.grants().allow(permission, Place.FLEET);
     }
 
-    /** One token, without its secret. */
+    /** One token in the table, without its secret. */
     record TokenRow(Token token) {
 
         public String roles() {
@@ -109,6 +109,6 @@ class SettingsResource {
         }
         Optional<Long> place = given.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(given));
         SubscriberReport report = subscribers.redeliver(receiver == null ? "" : receiver, place, caller.actor());
-        return pages.next("/ui/settings#subscribers", report.receiver() + " is told again now");
+        return pages.next("/ui/settings#subscribers", report.receiver() + " receives the events again now");
     }
 }

@@ -28,7 +28,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, replaces and revokes tokens. */
+/** Handles the forms that create, rotate and revoke tokens. */
 @Path("/ui/settings/tokens")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -44,7 +44,7 @@ class TokensResource {
         this.caller = caller;
     }
 
-    /** A token with its secret, which nobody is shown again. */
+    /** The template that shows a token's secret. The secret is never shown again. */
     @CheckedTemplate(basePath = "settings", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record SecretPage(PageView page, String name, String secret) implements TemplateInstance {}
 
@@ -61,7 +61,7 @@ class TokensResource {
         return secret(tokens.create(order.checked(), caller.actor()));
     }
 
-    /** At the end of that day. */
+    /** Returns the end of the given day in UTC, or null if no day is given. */
     private static @Nullable Instant expiry(@Nullable String day) {
         try {
             return day == null || day.isBlank()

@@ -1,4 +1,4 @@
-/** Tokens, subscribers and imports. Nobody imports it: the container finds what is in it. */
+/** The console's settings page: tokens, subscribers, imports and display preferences. */
 @NullMarked
 package io.convoy.ui.settings;
 

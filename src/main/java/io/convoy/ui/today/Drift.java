@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far the program's likely end has moved.
+ * The change in the program's expected end over the last week.
  *
- * @param since a week ago, or when the first forecast was noted
- * @param later negative where it is sooner
+ * @param since a week ago, or the time of the first recorded forecast
+ * @param later how much later the end is now; negative if it is earlier
  */
 record Drift(Instant since, Duration later) {
 
@@ -22,7 +22,7 @@ record Drift(Instant since, Duration later) {
                 .map(first -> new Drift(first.hour(), Duration.between(first.likely(), likely)));
     }
 
-    /** In whole hours: a forecast knows no better. */
+    /** Describes the change in whole hours, because the forecast is not more precise. */
     public String words() {
         Duration hours = later.abs().truncatedTo(ChronoUnit.HOURS);
         return hours.isZero() ? "none" : DurationWords.of(hours) + (later.isNegative() ? " sooner" : " later");

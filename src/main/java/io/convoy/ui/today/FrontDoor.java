@@ -6,7 +6,7 @@ import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Leads from Convoy's plain address to the console. */
+/** Redirects the server's root URL to the console. */
 @Path("/")
 class FrontDoor {
 

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that waits for somebody, as a line of the page. */
+/** One action item on the console's start page. */
 record MatterRow(AgendaBody.Item item) {
 
     private static final Map<String, Look> LOOKS = Map.of(
@@ -24,7 +24,10 @@ record MatterRow(AgendaBody.Item item) {
             "PLAN", new Look("plans", "quiet", "To plan"),
             "WAVE", new Look("program", "moving", "Wave"));
 
-    /** The same as long as it is the same matter: what somebody reads does not jump when others come and go. */
+    /**
+     * Returns an element id that is stable for the same item, so that the page does not jump when other items appear or
+     * disappear.
+     */
     public String id() {
         return String.join("-", item.kind(), item.run().or(item::wave).orElse(""), String.join("-", item.clusters()))
                 .replaceAll("[^A-Za-z0-9-]", "_");
@@ -34,7 +37,7 @@ record MatterRow(AgendaBody.Item item) {
         return LOOKS.getOrDefault(item.kind(), new Look("waiting", "quiet", "Waits"));
     }
 
-    /** Where it can be done. */
+    /** Returns the URL of the page on which the operator can handle the item. */
     public String address() {
         if (item.run().isPresent()) {
             return "/ui/runs/" + item.run().get();
@@ -57,7 +60,7 @@ record MatterRow(AgendaBody.Item item) {
         return item.since().orElse(null);
     }
 
-    /** What cannot start before; empty for nothing. */
+    /** Describes the clusters that the item blocks, or returns an empty string if there are none. */
     public String heldUp() {
         return item.heldUp() == 0
                 ? ""

@@ -23,7 +23,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The page that people open first in the morning. */
+/** Serves the console's start page, which lists the open action items. */
 @Path("/ui")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -42,10 +42,12 @@ class TodayResource {
     }
 
     /**
-     * What needs somebody now.
+     * The template of the start page.
      *
-     * @param end likely end of the program; null where it is over, and while the end is unknown
-     * @param latest by which it has ended nine times out of ten
+     * @param end the program's P50 end; null if the program has finished or the end is unknown
+     * @param latest the program's P90 end
+     * @param drift how the expected end has changed over the last week
+     * @param matters the open action items
      */
     @CheckedTemplate(basePath = "today", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record TodayPage(
@@ -61,7 +63,7 @@ class TodayResource {
     @Needs(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
     public TemplateInstance page() {
-        PageView page = pages.of(Section.TODAY, "What needs somebody now");
+        PageView page = pages.of(Section.TODAY, "What needs attention now");
         AgendaBody present = agenda.present();
         Outcome end = present.standings().remaining() > 0 ? timelines.end() : Outcome.UNKNOWN;
         return new TodayPage(

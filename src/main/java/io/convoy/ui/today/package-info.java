@@ -1,4 +1,4 @@
-/** What needs somebody now. Nobody imports it: the container finds what is in it. */
+/** The console's start page, which lists what needs an operator's attention. */
 @NullMarked
 package io.convoy.ui.today;
 
