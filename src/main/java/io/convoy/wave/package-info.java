@@ -1,4 +1,7 @@
-/** The program: waves, limits and holds, and the admission that starts what may start and explains what may not. */
+/**
+ * Executes the program: its waves, limits and holds, and the admission that starts clusters and explains why others
+ * wait.
+ */
 @NullMarked
 package io.convoy.wave;
 

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/** Clusters that do not exist, in a region of their own: the steps of their plans only take time. */
+/** Creates pretend clusters in a region of their own. The steps of their plans do nothing but take time. */
 @Dependent
 public class PretendedFleet {
 
@@ -56,7 +56,7 @@ public class PretendedFleet {
         this.clock = clock;
     }
 
-    /** More clusters, whose moves take so long; none has a plan. */
+    /** Imports more clusters whose migrations take the given time. They have no plan yet. */
     public List<ClusterName> imported(int count, Duration length) {
         List<ClusterName> clusters = IntStream.range(all.size(), all.size() + count)
                 .mapToObj(number -> new ClusterName(name + "-" + number))
@@ -69,14 +69,14 @@ public class PretendedFleet {
         return clusters;
     }
 
-    /** More clusters that may start. */
+    /** Imports more clusters and approves their plans, so that they may start. */
     public List<ClusterName> approved(int count, Duration length) {
         List<ClusterName> clusters = imported(count, length);
         clusters.forEach(cluster -> approve(plan(cluster)));
         return clusters;
     }
 
-    /** Where they all are, as a hold names it. */
+    /** Returns the region of all the clusters, as a hold's scope names it. */
     public String region() {
         return "lab/" + name;
     }
@@ -89,7 +89,7 @@ public class PretendedFleet {
         plans.approve(plan.cluster(), plan.revision(), plan.digest(), "", ANN);
     }
 
-    /** Begins a run as the admission does, in the caller's transaction. */
+    /** Starts a run as admission does, in the caller's transaction. */
     public Run start(ClusterName cluster, String wave) {
         PlanRevision plan = plans.latest(cluster).orElseThrow();
         return runs.start(cluster, wave, plan.revision(), plan.digest(), ANN);
@@ -99,7 +99,7 @@ public class PretendedFleet {
         return runs.latest(cluster).map(Run::state);
     }
 
-    /** Ends what moves, as if it had been rolled back. */
+    /** Ends all active runs of these clusters, as if they had been rolled back. */
     public void end() {
         await().atMost(Duration.ofMinutes(1)).ignoreException(StaleEpoch.class).until(() -> {
             inTransaction(() -> {

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Starts what may start, once a second and whenever somebody rings.
+ * Starts the clusters that admission allows, once a second and whenever an {@link AdmissionDue} event fires.
  *
- * <p>Plans are checked for staleness on the clusters themselves first, outside any transaction; then everything is decided
- * again and started in one transaction that holds the program's lock.
+ * <p>Each plan is first checked for staleness against its cluster, outside any transaction. Admission is then decided
+ * again and the run is started in one transaction that holds the program's lock.
  */
 @ApplicationScoped
 class AdmissionRound {
@@ -63,7 +63,7 @@ class AdmissionRound {
         }
     }
 
-    /** What may start may have changed: looks at once. */
+    /** Runs a cycle immediately, because something that affects admission has changed. */
     void onDue(@Observes AdmissionDue due) {
         go();
     }
@@ -75,7 +75,7 @@ class AdmissionRound {
                 .forEach(this::tryToStart);
     }
 
-    /** What is wrong with one cluster keeps no other from starting. */
+    /** Starts one cluster. A failure is logged and does not prevent other clusters from starting. */
     private void tryToStart(ClusterName cluster) {
         try {
             if (isFresh(cluster)) {
@@ -90,7 +90,7 @@ class AdmissionRound {
         }
     }
 
-    /** What may start, when waves that fail too much have been paused. */
+    /** Pauses the waves with too many failures, and then returns the clusters that may start. */
     private List<ClusterName> startable() {
         if (!starts.isAnyWaveStarted()) {
             return List.of();
@@ -120,7 +120,10 @@ class AdmissionRound {
                 .ifPresent(starts::start);
     }
 
-    /** A cluster whose plan was stale, or would wait for nobody, is not looked at again, and not logged again, at once. */
+    /**
+     * Returns whether the cluster's plan is up to date and operators exist for all its gates. If not, the cluster is
+     * neither checked nor logged again until the retry delay has passed.
+     */
     private boolean isFresh(ClusterName cluster) {
         Optional<String> objection = plans.staleness(cluster).or(() -> plans.unattended(cluster));
         if (objection.isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What admission asks about plans, answered from those that are stored. */
+/** Answers admission's questions about the stored plans and their approvals. */
 @ApplicationScoped
 public class ApprovedPlans {
 
@@ -27,12 +27,12 @@ public class ApprovedPlans {
         return plans.approval(cluster);
     }
 
-    /** What is stored of every cluster's plans at this instant. */
+    /** Reads which clusters currently have a plan and an approval. */
     Obstacles obstacles() {
         return new Obstacles(plans.planned(), plans.standingApprovals());
     }
 
-    /** Why the approved plan is stale, judged by looking at the cluster itself; empty where it is fresh. */
+    /** Reads the cluster and returns why its approved plan is stale, or empty if the plan is up to date. */
     public Optional<String> staleness(ClusterName cluster) {
         try {
             return approved(cluster).flatMap(approval -> plans.staleness(cluster, approval.revision())
@@ -42,7 +42,9 @@ public class ApprovedPlans {
         }
     }
 
-    /** Why nobody can approve the cluster's newest plan as it is; empty where somebody can, and where there is none. */
+    /**
+     * Returns the first blocking finding of the cluster's latest plan, or empty if there is no such finding or no plan.
+     */
     public Optional<String> blocker(ClusterName cluster) {
         return plans.latest(cluster).stream()
                 .flatMap(revision -> revision.plan().findings().stream())
@@ -51,15 +53,15 @@ public class ApprovedPlans {
                 .map(finding -> finding.subject() + ": " + finding.message() + " " + finding.remedy());
     }
 
-    /** What of the plan waits for somebody whom there is not; empty where there are people for all of it. */
+    /** Returns which part of the plan no operator is authorised to handle, or empty if all parts are covered. */
     public Optional<String> unattended(ClusterName cluster) {
         return people.of(cluster);
     }
 
-    /** Answers about any cluster. */
+    /** The clusters that have a plan, and their active approvals, at one point in time. */
     record Obstacles(Set<ClusterName> planned, Map<ClusterName, Approval> approvals) {
 
-        /** Why the cluster's plan cannot be run as it is; empty where it can. */
+        /** Returns why the cluster has no plan that can be run, or empty if it has one. */
         Optional<String> of(ClusterName cluster) {
             if (approvals.containsKey(cluster)) {
                 return Optional.empty();
@@ -70,7 +72,7 @@ public class ApprovedPlans {
                             : "It has no plan: create one (./convoy plan " + cluster + ") and get it approved");
         }
 
-        /** Whether a plan has been approved for another run since this one ended. */
+        /** Returns whether a plan was approved after the given run ended. */
         boolean isApprovedSince(Run ended) {
             return Optional.ofNullable(approvals.get(ended.cluster()))
                     .filter(approval -> approval.at().isAfter(ended.changedAt()))

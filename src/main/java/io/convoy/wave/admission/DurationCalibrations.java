@@ -15,11 +15,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** How long finished steps have taken, against what their plans had expected. Learned anew once a minute, when it is asked for. */
+/**
+ * Compares the actual durations of finished steps with their planned durations. The result is computed on demand and
+ * cached for a minute.
+ */
 @ApplicationScoped
 public class DurationCalibrations {
 
-    /** So many of the newest runs that have ended tell how fast this fleet moves. */
+    /** The number of most recent successful runs on which the calibration is based. */
     private static final int LEARNED_FROM = 20;
 
     private static final Logger LOG = Logger.getLogger(DurationCalibrations.class);
@@ -38,7 +41,7 @@ public class DurationCalibrations {
         this.clock = clock;
     }
 
-    /** Whoever comes while another one learns goes on with what was known. */
+    /** Returns the current calibration. While one thread refreshes it, other callers get the previous value. */
     public DurationCalibration present() {
         if (!clock.instant().isBefore(known.until()) && learning.tryLock()) {
             try {
@@ -62,7 +65,7 @@ public class DurationCalibrations {
                         .toList());
     }
 
-    /** A run whose plan cannot be read any more teaches nothing, and keeps nobody from going on. */
+    /** Returns a run's steps, or none if its plan is unreadable, so that one damaged run does not block admission. */
     private Stream<StepReport> steps(Run run) {
         try {
             return QuarkusTransaction.requiringNew().call(() -> runs.report(run.id())).steps().stream();

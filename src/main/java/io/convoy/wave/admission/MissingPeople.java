@@ -3,9 +3,12 @@ package io.convoy.wave.admission;
 import io.convoy.base.ClusterName;
 import java.util.Optional;
 
-/** Knows whom a move would wait for in vain. */
+/** Detects plans that would wait forever because no operator has the permission that they need. */
 public interface MissingPeople {
 
-    /** What of the cluster's plan asks for somebody whom there is not, and what to do; empty where there is somebody for all of it. */
+    /**
+     * Returns which part of the cluster's plan no operator can handle and how to fix that, or empty if all parts are
+     * covered.
+     */
     Optional<String> of(ClusterName cluster);
 }

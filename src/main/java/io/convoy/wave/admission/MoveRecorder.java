@@ -7,7 +7,10 @@ import io.convoy.nodestatus.ObservedMembers;
 import io.convoy.plan.model.ChangePlan;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Updates the inventory when a cluster has moved, so that its status and its next move start from the new side. */
+/**
+ * Updates the inventory when a migration succeeds, so that the cluster's status and any later migration start from the
+ * target.
+ */
 @ApplicationScoped
 class MoveRecorder implements SuccessListener {
 

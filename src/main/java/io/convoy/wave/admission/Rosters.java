@@ -13,7 +13,9 @@ import io.convoy.wave.store.ProgramStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** The roster of the stored program and inventory; made anew when one of them has changed. */
+/**
+ * Caches the {@link ProgramRoster} built from the stored program and inventory, and rebuilds it when either changes.
+ */
 @ApplicationScoped
 public class Rosters {
 
@@ -34,7 +36,7 @@ public class Rosters {
         this.moved = moved;
     }
 
-    /** Joins the caller's transaction. */
+    /** Returns the current roster. Joins the caller's transaction. */
     public Roster present() {
         long programVersion = store.version();
         long inventoryVersion = inventory.version();
@@ -44,27 +46,28 @@ public class Rosters {
                 : renewed(programVersion, inventoryVersion).roster();
     }
 
-    /** By one of those who ask for it: of a large fleet it takes memory and time to make. */
+    /** Rebuilds the roster in one thread at a time, because for a large fleet this takes much time and memory. */
     private synchronized Kept renewed(long programVersion, long inventoryVersion) {
         if (!kept.isOf(programVersion, inventoryVersion)) {
             ProgramStore.Versioned stored = store.versioned();
-            // Clusters that have changed since the version was read have it made once more, not too seldom.
+            // If the inventory changes after its version was read, the roster is rebuilt once more, so it is never
+            // stale.
             kept = new Kept(stored.version(), inventoryVersion, of(stored.program()));
         }
         return kept;
     }
 
-    /** The roster that a program would have. */
+    /** Builds the roster that the given program would have with the current inventory. */
     public Roster of(Program program) {
         return Roster.of(program, subjects(moved.asPlanned(inventory.all()), program.paceOrUsual()));
     }
 
-    /** Every cluster of the inventory, at the pace of the stored program. */
+    /** Returns every cluster in the inventory, with durations estimated at the stored program's rates. */
     public List<Subject> fleet() {
         return subjects(moved.asPlanned(inventory.all()), present().program().paceOrUsual());
     }
 
-    /** A program of one cluster as its only member. */
+    /** Returns the only member of a program that contains just the given cluster. */
     Member alone(Program program, ClusterName cluster) {
         List<Cluster> known = moved.asPlanned(inventory.find(cluster).stream().toList());
         return Roster.of(program, subjects(known, program.paceOrUsual()))

@@ -8,7 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Every cluster in a run is watched. */
+/** Selects the clusters with an active run for node status monitoring. */
 @ApplicationScoped
 class RunningClusters implements Watched {
 

@@ -18,7 +18,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts together what admission must know of every cluster, from what is stored. Joins the caller's transaction. */
+/** Reads the stored state of every cluster, wave and hold that admission needs. Joins the caller's transaction. */
 @ApplicationScoped
 class Situations {
 
@@ -50,9 +50,10 @@ class Situations {
     }
 
     /**
-     * Read once for all clusters.
+     * The data that is read once for all clusters.
      *
-     * @param returnCounts whether a limit asks which runs have passed their point of no return, which takes a look at each
+     * @param needsPointOfNoReturn whether a limit counts the runs past their point of no return, which requires a query
+     *     per run
      */
     private record Known(
             Map<ClusterName, Run> latest,
@@ -93,7 +94,7 @@ class Situations {
     private static boolean isToGoAgain(Run ended, Optional<Choice> choice, Known known) {
         boolean chosen = choice.filter(one -> !one.skips() && one.at().isAfter(ended.changedAt()))
                 .isPresent();
-        // The plan of an abandoned run starts from a state that the cluster has left.
+        // A retry does not restart an abandoned run, because its plan starts from a state that the cluster has left.
         return (chosen && !(ended.state() instanceof RunState.Abandoned))
                 || known.obstacles().isApprovedSince(ended);
     }

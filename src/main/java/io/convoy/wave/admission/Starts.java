@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What admission does: it begins runs and pauses waves. Joins the caller's transaction. */
+/** Carries out admission's decisions by starting runs and pausing waves. Joins the caller's transaction. */
 @ApplicationScoped
 class Starts {
 
@@ -37,7 +37,10 @@ class Starts {
         return store.waves().values().stream().anyMatch(wave -> wave.state() == WaveState.STARTED);
     }
 
-    /** Nobody else starts anything, changes the program or sets a hold until the transaction ends. */
+    /**
+     * Prevents other transactions from starting runs, changing the program or setting holds until this transaction
+     * ends.
+     */
     void lock() {
         store.lockToStart();
     }
@@ -53,7 +56,7 @@ class Starts {
         breaches.forEach(breach -> waves.pause(breach.wave().name(), breach.reason(), Actor.CONVOY));
     }
 
-    /** Enough to prove afterwards, from the audit alone, that no limit was exceeded. */
+    /** Returns the details that are needed to verify later, from the audit log alone, that no limit was exceeded. */
     private static Map<String, Object> details(Member member, Run run, Approval plan) {
         Map<String, Object> details = new TreeMap<>();
         details.put("run", run.id().toString());

@@ -18,7 +18,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps runs at their next safe point under holds, outside windows, and before a point of no return that has no room. */
+/**
+ * Withholds a run's next step during a hold, outside its windows, and at a point of no return whose limit is reached.
+ */
 @ApplicationScoped
 class StepGuard implements StartPermission {
 
@@ -64,7 +66,9 @@ class StepGuard implements StartPermission {
         return new NextStep(ahead.planned().apply().interruptible(), ahead.begun(), ahead.longest(), ahead.isWayBack());
     }
 
-    /** A run goes on under holds, also when its cluster was taken out of the program. */
+    /**
+     * Creates a stand-in member for a cluster that was removed from the program, so that holds still apply to its run.
+     */
     private Member leftProgram(Run run, Program program) {
         Wave alone = Wave.of(run.wave(), List.of(run.cluster()));
         return rosters.alone(Program.of(program.limits(), List.of(alone)), run.cluster());

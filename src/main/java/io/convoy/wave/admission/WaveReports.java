@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts decisions beside the clusters of each wave. */
+/** Reports the clusters of each wave together with admission's decision about them. */
 @ApplicationScoped
 public class WaveReports {
 
@@ -30,21 +30,21 @@ public class WaveReports {
         this.situations = situations;
     }
 
-    /** A wave with each of its clusters and the decision on those that have not started. */
+    /** A wave with its clusters, including why each waiting cluster has not started. */
     public record WaveReport(String name, WaveState state, List<ClusterReport> clusters) {}
 
     /**
      * One cluster of a wave.
      *
-     * @param waitsFor why it has not started; empty where it has
+     * @param waitsFor why the cluster has not started; empty if it has
      */
     public record ClusterReport(ClusterName cluster, Phase progress, Optional<Waits> waitsFor) {}
 
     /**
-     * What keeps a cluster.
+     * The reason why a cluster is withheld.
      *
      * @param kind for example {@code AT_LIMIT}
-     * @param expectedRelease when it lets go by itself, where that is known
+     * @param expectedRelease when the reason ends without an operator's action, if that is known
      */
     public record Waits(String kind, String reason, Optional<Instant> expectedRelease) {
         public static Waits of(WithholdReason keeper) {

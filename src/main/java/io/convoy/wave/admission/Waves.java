@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What people may do with waves. */
+/** Starts, pauses, resumes and aborts waves. */
 @ApplicationScoped
 public class Waves {
 
@@ -45,7 +45,7 @@ public class Waves {
         accept(wave, by);
     }
 
-    /** Starts nothing more of the wave, and pauses its runs at their next safe points. */
+    /** Stops admitting the wave's clusters, and pauses its runs at their next safe points. */
     @Transactional
     public void pause(String wave, Actor by) {
         pause(wave, "", by);
@@ -55,7 +55,10 @@ public class Waves {
         stop(wave, WaveState.PAUSED, reason, by);
     }
 
-    /** Starts on, and resumes the runs that stand paused; the failures that there are so far are borne from now on. */
+    /**
+     * Continues admitting the wave's clusters and resumes its paused runs. The failures so far are acknowledged and no
+     * longer count against the wave.
+     */
     @Transactional
     public void resume(String wave, Actor by) {
         accept(wave, by);
@@ -64,13 +67,16 @@ public class Waves {
                 .forEach(run -> runs.resume(run.id(), by));
     }
 
-    /** Starts nothing more of the wave and pauses its runs; what becomes of each is decided run by run. */
+    /**
+     * Stops admitting the wave's clusters and pauses its runs. The operator then resumes or rolls back each run
+     * individually.
+     */
     @Transactional
     public void abort(String wave, Actor by) {
         stop(wave, WaveState.ABORTED, "", by);
     }
 
-    /** Who has started the wave in which the cluster is, if that goes on. */
+    /** Returns who started the cluster's wave, or empty if that wave is not currently started. */
     @Transactional
     public Optional<Actor> starterOf(ClusterName cluster) {
         return reports.roster()

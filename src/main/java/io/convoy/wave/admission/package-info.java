@@ -1,5 +1,6 @@
 /**
- * Starts what may start, and lets steps go on that may. Its doors are {@link AdmissionRound} and {@link StepGuard}.
+ * Decides when runs may start and steps may proceed, and starts the runs. Start with {@link AdmissionCycle} and {@link
+ * ProgramStartPermission}.
  */
 @NullMarked
 package io.convoy.wave.admission;

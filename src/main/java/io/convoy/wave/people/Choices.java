@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
-/** What people decide of single clusters: leave one out of the program, or take it up again. */
+/** Lets operators skip a cluster in the program, or include a skipped or rolled-back cluster again. */
 @ApplicationScoped
 public class Choices {
 
@@ -31,7 +31,7 @@ public class Choices {
         this.clock = clock;
     }
 
-    /** Leaves the cluster out; refused while it moves and once it has moved. */
+    /** Skips a cluster. The request is rejected if the cluster has an active run or has been migrated. */
     @Transactional
     public void skip(ClusterName cluster, String reason, Actor by) {
         if (reason.isBlank()) {
@@ -42,7 +42,7 @@ public class Choices {
         choose(cluster, new Choice(true, reason, by.name(), clock.instant()), "cluster.skipped", by);
     }
 
-    /** Takes a cluster up again that was skipped or rolled back, with the plan that is approved for it. */
+    /** Includes a skipped or rolled-back cluster again, with its approved plan. */
     @Transactional
     public void retry(ClusterName cluster, Actor by) {
         store.lock();

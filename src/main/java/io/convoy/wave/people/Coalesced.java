@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Costly work that many ask for at once. One piece runs at a time; those who ask meanwhile share the next one, so that every answer
- * was begun after its question.
+ * Shares an expensive computation among concurrent callers. One computation runs at a time, and callers that arrive
+ * meanwhile share the next one, so every result was started after its request.
  */
 final class Coalesced<T> {
 

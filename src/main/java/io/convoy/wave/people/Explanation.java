@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a cluster is or is not moving.
+ * Explains why a cluster is or is not migrating.
  *
- * @param moving whether its run is being driven right now
- * @param keptBy the kind of what keeps it, for example {@code AT_LIMIT}; empty where nothing does
- * @param expectedRelease when what keeps it lets go by itself, where that is known
- * @param expectedStart when it starts if every step ahead takes what is expected and people do their part; empty once it has
- *     started, and where that never comes
- * @param instructions what its run waits for the operator to do, in full
+ * @param moving whether its run is making progress right now
+ * @param keptBy the kind of reason that withholds it, for example {@code AT_LIMIT}; empty if there is none
+ * @param expectedRelease when that reason ends without an operator's action, if known
+ * @param expectedStart when the cluster starts if all earlier steps take their expected time and operators act
+ *     promptly; empty if it has started or never will
+ * @param instructions the full instructions for what its run needs the operator to do
  */
 public record Explanation(
         ClusterName cluster,

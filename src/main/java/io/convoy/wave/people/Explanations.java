@@ -22,11 +22,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
 
-/** Asks admission and the cluster's run why it is where it is. */
+/** Explains a cluster's state, from admission's decision or from the cluster's run. */
 @ApplicationScoped
 public class Explanations {
 
-    /** What lets go without anybody's help: only then is there a start to expect. */
+    /** The kinds of withhold reason that end without an operator's action. A start time is forecast only for these. */
     private static final Set<String> PASSING =
             Set.of("WAVE_BEGINS", "WAVE_AFTER", "SOAKING", "PILOTS", "AFTER", "CLOSED", "AT_LIMIT");
 
@@ -42,12 +42,17 @@ public class Explanations {
         this.forecasts = forecasts;
     }
 
-    /** Asks the cluster itself, outside any transaction, where nothing that is stored keeps it. */
+    /**
+     * Explains a cluster's state. If nothing stored withholds the cluster, this reads the cluster itself, outside any
+     * transaction.
+     */
     public Explanation of(ClusterName cluster) {
         return QuarkusTransaction.requiringNew().call(() -> begun(cluster)).orElseGet(() -> ahead(cluster));
     }
 
-    /** Of one that is in no wave, is skipped, or has had its run; empty where it is still to start. */
+    /**
+     * Explains a cluster that is in no wave, is skipped or has a run. Returns empty if the cluster is waiting to start.
+     */
     private Optional<Explanation> begun(ClusterName cluster) {
         Roster roster = reports.roster();
         Situation situation = reports.situation(roster);
@@ -89,7 +94,7 @@ public class Explanations {
         return passes ? why.starting(forecasts.startOf(cluster)) : why;
     }
 
-    /** By the program; empty where it would start. */
+    /** Returns why admission withholds the cluster, or empty if admission would start it. */
     private Optional<Explanation> kept(ClusterName cluster) {
         Roster roster = reports.roster();
         return Optional.ofNullable(WaveReports.keepers(Admission.decide(roster, reports.situation(roster)))
@@ -99,7 +104,7 @@ public class Explanations {
                                 cluster, false, keeper.words(), Optional.of(keeper.kind()), keeper.release())));
     }
 
-    /** Nobody is asked to approve a plan that cannot be. */
+    /** Reports a blocking finding or missing operators instead of asking for an approval that cannot succeed. */
     private Optional<Explanation> blocked(ClusterName cluster, WithholdReason keeper) {
         return Optional.of(keeper)
                 .filter(WithholdReason.Unready.class::isInstance)

@@ -21,13 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Simulates the stored program from where it stands to its end. Reads in one transaction, and simulates outside it. */
+/**
+ * Simulates the stored program from its current state to its end. The state is read in one transaction, and the
+ * simulation runs outside it.
+ */
 @ApplicationScoped
 public class Forecasts {
 
     private static final int RUNS = 200;
     static final long SEED = 1;
-    /** Above it a single simulated program takes seconds, and nobody who asks for one cluster waits for that. */
+    /** With more clusters a single simulation takes seconds, which is too slow for a request about one cluster. */
     private static final int MOST_EXPLAINED = 2_000;
 
     private final WaveReports reports;
@@ -45,14 +48,14 @@ public class Forecasts {
     }
 
     /**
-     * When the program is likely to end.
+     * The forecast of the program's end.
      *
-     * @param end with a probability of 50, 80 and 90 %
-     * @param waves the same of each wave
-     * @param criticalChain who waits for whom until the end, when every step takes what is expected
-     * @param runs how many programs were simulated
-     * @param unfinished in how many of them some cluster never ended
-     * @param left clusters that would never end as things are, and what keeps them
+     * @param end the program's end at the 50th, 80th and 90th percentile
+     * @param waves the same percentiles for each wave
+     * @param criticalChain the clusters that wait for each other until the end, assuming expected step durations
+     * @param runs the number of simulations
+     * @param unfinished the number of simulations in which some cluster never finished
+     * @param left the clusters that would never finish, with what blocks them
      */
     public record Outlook(
             Finish end,
@@ -62,7 +65,7 @@ public class Forecasts {
             int unfinished,
             Map<String, String> left) {}
 
-    /** Empty where it may never come. */
+    /** The percentiles of an end time. A percentile is empty if the end may never come. */
     public record Finish(Optional<Instant> p50, Optional<Instant> p80, Optional<Instant> p90) {
         static Finish of(Percentiles moments) {
             return new Finish(known(moments.p50()), known(moments.p80()), known(moments.p90()));
@@ -73,7 +76,7 @@ public class Forecasts {
         }
     }
 
-    /** The course of the program if every step takes what is expected. */
+    /** The simulation in which every step takes its expected time. */
     private record Expected(Roster roster, Simulated course) {}
 
     public Outlook outlook() {
@@ -94,18 +97,21 @@ public class Forecasts {
                 prospect.expected().left());
     }
 
-    /** From where the program can be simulated, and others beside it. */
+    /** Reads the current state, from which this program or an alternative one can be simulated. */
     public Standpoint standpoint() {
         return QuarkusTransaction.requiringNew()
                 .call(() -> new Standpoint(scenario(reports.roster(), Odds.USUAL), rosters.fleet()));
     }
 
-    /** As it is stored now; the same object as long as neither the program nor the inventory changes. */
+    /** Returns the current roster. It is the same instance until the program or the inventory changes. */
     Roster roster() {
         return QuarkusTransaction.requiringNew().call(reports::roster);
     }
 
-    /** When a cluster that has not started is expected to, if every step takes what is expected and people do their part. */
+    /**
+     * Returns when a cluster is expected to start, assuming that steps take their expected time and operators act
+     * promptly.
+     */
     Optional<Instant> startOf(ClusterName cluster) {
         return expectations
                 .get()
@@ -119,7 +125,10 @@ public class Forecasts {
                 : Optional.of(new Expected(scenario.roster(), Simulator.run(scenario, SEED)));
     }
 
-    /** When each wave has ended, on the same terms; nothing of those that never end, and of programs that take too long to simulate. */
+    /**
+     * Returns when each wave is expected to end, assuming expected step durations. Waves that never end are omitted,
+     * and the map is empty if the program is too large to simulate quickly.
+     */
     Map<String, Instant> endsOfWaves() {
         Map<String, Instant> ends = new LinkedHashMap<>();
         expectations.get().ifPresent(expected -> expected.roster()

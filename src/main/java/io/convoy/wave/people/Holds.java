@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps a scope still until somebody lets go or the hold expires; {@code StepGuard} keeps runs at their next safe point. */
+/**
+ * Sets and removes holds, which pause the clusters in a scope until an operator releases them or they expire. {@code
+ * ProgramStartPermission} stops the affected runs at their next safe point.
+ */
 @ApplicationScoped
 public class Holds {
 
@@ -36,7 +39,7 @@ public class Holds {
         this.clock = clock;
     }
 
-    /** A hold, and how many clusters it keeps still. */
+    /** An active hold, with the number of clusters that it covers. */
     public record Standing(Hold hold, long clusters) {}
 
     @Transactional
@@ -44,13 +47,13 @@ public class Holds {
         return counted(present(), rosters.present(), rosters.fleet());
     }
 
-    /** How many there are, without a look at the clusters that they keep still. */
+    /** Returns the number of active holds, without loading the clusters that they cover. */
     @Transactional
     public long count() {
         return present().size();
     }
 
-    /** Those that keep one cluster still. */
+    /** Returns the active holds that cover a cluster. */
     @Transactional
     public List<Standing> standing(ClusterName cluster) {
         Roster roster = rosters.present();
@@ -76,7 +79,10 @@ public class Holds {
                 .toList();
     }
 
-    /** Refuses a scope without any cluster, unless {@code allowEmpty}: somebody believes that something is held. */
+    /**
+     * Sets a hold. A scope without clusters is rejected unless {@code allowEmpty} is set, because the operator would
+     * wrongly believe that something is held.
+     */
     @Transactional
     public Standing set(HoldScope scope, String reason, Optional<Instant> until, boolean allowEmpty, Actor by) {
         Instant now = clock.instant();
@@ -90,7 +96,8 @@ public class Holds {
                     List.of());
         }
         Roster roster = rosters.present();
-        // Reading a large fleet takes long, and people hold hundreds of clusters one after the other.
+        // Avoid loading the fleet if possible. That is slow for a large one, and operators hold hundreds of clusters in
+        // a row.
         boolean isMember = scope.cluster().flatMap(roster::find).isPresent();
         List<Subject> fleet = isMember ? List.of() : rosters.fleet();
         long clusters = scope.count(roster, fleet);
@@ -110,7 +117,7 @@ public class Holds {
         return new Standing(hold, clusters);
     }
 
-    /** Lets go; letting go twice changes nothing. */
+    /** Removes a hold. Removing it again has no effect. */
     @Transactional
     public void remove(HoldScope scope, Actor by) {
         if (store.remove(scope)) {

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How long approved plans expect to take. Each plan is read once; of very many clusters none is, for somebody waits for the answer. */
+/**
+ * Caches the step schedules of approved plans, so that each plan is read only once. If there are very many approvals,
+ * no plan is read, because a request is waiting.
+ */
 @ApplicationScoped
 class PlannedCourses {
 
@@ -25,7 +28,7 @@ class PlannedCourses {
         this.plans = plans;
     }
 
-    /** Of each cluster with an approved plan that can be read. */
+    /** Returns the schedule of each cluster whose approved plan is readable. */
     Map<ClusterName, StepSchedule> all() {
         Map<ClusterName, Approval> approvals = plans.standingApprovals();
         Map<ClusterName, StepSchedule> courses = new HashMap<>();

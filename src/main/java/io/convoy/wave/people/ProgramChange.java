@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A program that shall take the place of the present one.
+ * A request to replace the stored program.
  *
- * @param over the version that it was made from, 0 for the first one; empty where that does not matter
- * @param allowEmpty whether it is meant that some of its selectors select no cluster
- * @param comment why it is changed, for whoever reads its versions; may be empty
+ * @param baseVersion the version on which the change is based, 0 for the first program; empty to skip the check
+ * @param allowEmpty whether selectors that match no cluster are accepted
+ * @param comment the reason for the change, which is shown in the version history; may be empty
  */
 public record ProgramChange(Program program, Optional<Long> over, boolean allowEmpty, String comment) {
 
@@ -22,7 +22,7 @@ public record ProgramChange(Program program, Optional<Long> over, boolean allowE
         }
     }
 
-    /** One that was made of the stored program just now. */
+    /** Creates a change without version or selector checks, for a program that was just derived from the stored one. */
     static ProgramChange regardless(Program program) {
         return new ProgramChange(program, Optional.empty(), true, "");
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How far the program is: a line for each wave and limit, and the window of a cluster. */
+/** Reports the program's progress: a summary of each wave, the usage of each limit, and a cluster's current window. */
 @ApplicationScoped
 public class ProgramProgress {
 
@@ -30,18 +30,18 @@ public class ProgramProgress {
     }
 
     /**
-     * One wave.
+     * The summary of one wave.
      *
-     * @param missing what people still have to do before all of its clusters can start; empty where there is nothing
-     * @param expectedEnd when it has ended if every step takes what is expected and people do their part; empty where that never
-     *     comes
+     * @param missing what operators must do before all its clusters can start; empty if nothing
+     * @param expectedEnd when the wave ends if steps take their expected time and operators act promptly; empty if it
+     *     never does
      */
     public record WaveSummary(
             String name, WaveState state, WaveCounts counts, Optional<String> missing, Optional<Instant> expectedEnd) {}
 
-    /** In the order of the program. */
+    /** Returns a summary of each wave, in program order. */
     public List<WaveSummary> waves() {
-        // Simulated outside of the transaction, which reads for a moment only.
+        // Simulate outside the transaction, to keep the transaction short.
         Map<String, Instant> ends = forecasts.endsOfWaves();
         return QuarkusTransaction.requiringNew().call(() -> waves(ends));
     }
@@ -71,7 +71,7 @@ public class ProgramProgress {
         return LimitUse.of(roster, reports.situation(roster));
     }
 
-    /** Of a cluster that is in no wave, too: it is always open. */
+    /** Returns the state of a cluster's windows. A cluster that is in no wave is always open. */
     @Transactional
     public WorkWindow window(ClusterName cluster) {
         return reports.roster()

@@ -12,7 +12,7 @@ import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Those whom the program's {@code hooks} name. */
+/** Provides the webhook subscriptions in the program's {@code hooks} section. */
 @ApplicationScoped
 class ProgramSubscriptions implements HookSubscriptions {
 
@@ -30,7 +30,7 @@ class ProgramSubscriptions implements HookSubscriptions {
                 .toList();
     }
 
-    /** Throws a refusal that names every wish which no event fulfils. */
+    /** Rejects a program with invalid hooks. The error lists every event pattern that matches no event type. */
     static void check(Program program) {
         List<Problem> problems = IntStream.range(0, program.hooks().size())
                 .boxed()

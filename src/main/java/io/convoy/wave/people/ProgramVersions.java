@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Every version that the program ever had; the audit log keeps them. */
+/** Reads the program's version history from the audit log. */
 @ApplicationScoped
 public class ProgramVersions {
 
@@ -27,10 +27,10 @@ public class ProgramVersions {
         this.audit = audit;
     }
 
-    /** Who wrote a version, when and why; {@code comment} is empty where nobody has said it. */
+    /** The metadata of one version: who wrote it, when and why. {@code comment} may be empty. */
     public record Version(long version, Instant at, String by, String comment) {}
 
-    /** The newest first. */
+    /** Returns all versions, newest first. */
     public List<Version> all() {
         List<AuditMark> changes = changes();
         return IntStream.iterate(changes.size(), number -> number > 0, number -> number - 1)
@@ -42,7 +42,7 @@ public class ProgramVersions {
         return new Version(number, change.at(), change.actor().name(), change.comment());
     }
 
-    /** Reads this version only: each may be as long as a document may be. */
+    /** Returns one version of the program. Only that version's document is loaded, because each can be large. */
     public Program program(long version) {
         List<AuditMark> changes = changes();
         if (version < 1 || version > changes.size()) {

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The program as people read and write it. */
+/** Reads, validates and changes the program on behalf of operators. */
 @ApplicationScoped
 public class Programs {
 
@@ -47,9 +47,9 @@ public class Programs {
     }
 
     /**
-     * The program as it stands.
+     * The current program with its version.
      *
-     * @param version grows with every change; 0 before the first
+     * @param version increases with every change; 0 before the first
      */
     public record Versioned(long version, Program program) {}
 
@@ -59,15 +59,16 @@ public class Programs {
         return new Versioned(stored.version(), stored.program());
     }
 
-    /** How many clusters each part of the program means. */
+    /** Returns how many clusters each selector in the program matches. */
     @Transactional
     public List<Selection> selections() {
         return Selection.of(store.program(), rosters.fleet());
     }
 
     /**
-     * Effective at once, for what starts from now on; refused where somebody else has changed it meanwhile, where clusters would
-     * wait for each other for ever, and where a part of it means no cluster, unless that is what was wished.
+     * Replaces the program. The new one applies immediately to everything that starts from now on. The change is
+     * rejected if the program was changed concurrently, if dependencies form a cycle, or if a selector matches no
+     * cluster and that is not allowed.
      */
     @Transactional
     public Versioned replace(ProgramChange change, Actor by) {
@@ -86,7 +87,7 @@ public class Programs {
         return new Versioned(store.version(), program);
     }
 
-    /** Refuses a program that could not take the place of the stored one; stores nothing. */
+    /** Throws if the program could not replace the stored one. Nothing is stored. */
     @Transactional
     public void check(Program program) {
         ProgramSubscriptions.check(program);
@@ -108,7 +109,7 @@ public class Programs {
         }
     }
 
-    /** A cluster that moves counts under the limits, so it stays in the program. */
+    /** Rejects a program that omits a cluster with an active run, because that run must count against the limits. */
     private void refuseToForget(Roster roster) {
         List<ClusterName> forgotten = runs.active().stream()
                 .map(Run::cluster)
@@ -121,9 +122,9 @@ public class Programs {
     }
 
     /**
-     * Takes the events of a calendar into the program.
+     * Imports the events of a calendar into the program.
      *
-     * @param asWindow whether clusters may be worked on during its events, or must not be
+     * @param asWindow true to import the events as a window, false to import them as change freezes
      */
     @Transactional
     public Versioned importCalendar(CalendarOrder order, boolean asWindow, Actor by) {
@@ -135,7 +136,7 @@ public class Programs {
         if (!order.allowEmpty()) {
             order.select().ifPresent(this::refuseNobody);
         }
-        // What else is in the program was accepted before.
+        // The rest of the program was accepted before, so its selectors are not checked again.
         return replace(ProgramChange.regardless(after), by);
     }
 
@@ -149,27 +150,34 @@ public class Programs {
         }
     }
 
-    /** The calendars whose events are in the program. */
+    /** Returns the calendars that have been imported into the program. */
     @Transactional
     public List<ImportedCalendar> calendars() {
         return ImportedCalendar.of(store.program());
     }
 
-    /** Takes a calendar's events out of the program; refuses where there is no such calendar. */
+    /** Removes a calendar's events from the program. Throws if there is no such calendar. */
     @Transactional
     public void removeCalendar(String name, Actor by) {
         store.lock();
         if (calendars().stream().noneMatch(calendar -> calendar.name().equals(name))) {
             throw Refusal.notFound("There is no calendar '" + name + "': ./convoy calendar list shows them");
         }
-        // What else is in the program was accepted before.
+        // The rest of the program was accepted before, so its selectors are not checked again.
         replace(ProgramChange.regardless(store.program().withoutCalendar(name)), by);
     }
 
-    /** A calendar, the name of the window or freezes that it becomes, for which clusters, and its owner's time zone. */
+    /**
+     * A request to import a calendar.
+     *
+     * @param text the iCalendar document
+     * @param name the name of the resulting window or freezes
+     * @param selector the clusters to which it applies; empty for all
+     * @param zone the time zone for times that have none
+     */
     public record CalendarOrder(String text, String name, Optional<Selector> select, ZoneId zone, boolean allowEmpty) {}
 
-    /** Every cluster of the program with its wave. */
+    /** Returns every cluster of the program with its wave. */
     @Transactional
     public List<Member> members() {
         return rosters.present().members();

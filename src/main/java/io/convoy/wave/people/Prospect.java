@@ -7,10 +7,10 @@ import io.convoy.simulation.run.Scenario;
 import java.time.Instant;
 
 /**
- * What was simulated of a program from where it stood at an instant.
+ * The simulation results for a program, starting from its state at one instant.
  *
- * @param forecast of many simulated programs
- * @param expected the one in which every step takes what is expected
+ * @param forecast the percentiles from many random simulations
+ * @param expectedSchedule the simulation in which every step takes its expected time
  */
 public record Prospect(Roster roster, Instant at, Forecast forecast, Expectation expected) {
 

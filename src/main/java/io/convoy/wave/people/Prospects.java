@@ -16,10 +16,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last forecast of the stored program, for pages that many people look at. It is of the program as it is stored now; where
- * clusters have gone on since, it is made anew in the background.
+ * Caches the latest forecast of the stored program for frequently viewed pages. The forecast always belongs to the
+ * current program; if clusters have progressed since, it is refreshed in the background.
  *
- * <p>Making them takes at most a twentieth of one core's time, however large the program is.
+ * <p>Refreshing takes at most 5 % of the time, regardless of the program's size.
  */
 @ApplicationScoped
 public class Prospects {
@@ -27,7 +27,7 @@ public class Prospects {
     private static final String PROGRAM = "the program";
     private static final int SIMULATED_CLUSTERS = 40_000;
     private static final Duration FRESH = Duration.ofMinutes(1);
-    /** Time alone changes little. */
+    /** The maximum age if nothing has happened, because the passing of time alone changes little. */
     private static final Duration FRESH_WHILE_NOTHING_HAPPENS = Duration.ofMinutes(10);
 
     private static final int REST = 20;
@@ -39,10 +39,10 @@ public class Prospects {
     private volatile @Nullable Kept kept;
 
     /**
-     * The last one.
+     * The cached forecast.
      *
-     * @param sequence of the last thing that had happened
-     * @param took how long it was simulated
+     * @param auditSequence the last audit entry at the time of the simulation
+     * @param computeTime how long the simulation took
      */
     private record Kept(Prospect prospect, long sequence, Duration took) {
         boolean isOf(Roster roster) {
@@ -63,7 +63,10 @@ public class Prospects {
         this.tasks = background.tasks("Simulating");
     }
 
-    /** Empty where the program has just changed and simulating it takes longer than the caller waits. */
+    /**
+     * Returns the cached forecast. It is empty if the program has just changed and the new forecast is not ready within
+     * the timeout.
+     */
     public Optional<Prospect> recent(Duration patience) {
         Roster present = forecasts.roster();
         Kept known = kept;
@@ -75,7 +78,7 @@ public class Prospects {
         return Optional.ofNullable(kept).filter(one -> one.isOf(present)).map(Kept::prospect);
     }
 
-    /** Several may have asked for the same one. */
+    /** Refreshes the forecast unless a concurrent caller has already done so for this roster. */
     private void renew(Roster wanted) {
         Kept known = kept;
         if (known == null || !known.isOf(wanted)) {
@@ -95,7 +98,7 @@ public class Prospects {
         try {
             end.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // It is there when somebody asks next, or what is wrong with it is in the log.
+            // The next caller gets the forecast, or its failure is in the log.
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -12,7 +12,7 @@ import io.convoy.program.decide.WithholdReason;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a cluster's run is or is not going on: what it works at, or what and whom it waits for. */
+/** Explains why a cluster's run is or is not progressing: what it is doing, or what it is waiting for. */
 final class RunExplanation {
 
     private final Run run;
@@ -26,10 +26,10 @@ final class RunExplanation {
     }
 
     /**
-     * Explains the newest run of a cluster.
+     * Explains a cluster's latest run.
      *
-     * @param step at which it stands; empty where its plan cannot be read, and once it has ended
-     * @param keeper what keeps that step: a hold, a closed window
+     * @param step the current step; empty if the plan is unreadable or the run has ended
+     * @param withholdReason what withholds that step, such as a hold or a closed window
      */
     static Explanation of(Run run, Optional<StepReport> step, Optional<WithholdReason> keeper) {
         RunExplanation why = new RunExplanation(run);

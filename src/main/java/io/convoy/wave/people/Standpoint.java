@@ -9,7 +9,10 @@ import io.convoy.simulation.run.Simulator;
 import java.time.Duration;
 import java.util.List;
 
-/** Where the clusters of a program stand: from here it is simulated, and any other program of the same fleet. */
+/**
+ * The current state of a program's clusters, from which this program or another one for the same fleet can be
+ * simulated.
+ */
 public record Standpoint(Scenario scenario, List<Subject> fleet) {
 
     private static final int MOST_RUNS = 200;
@@ -22,12 +25,12 @@ public record Standpoint(Scenario scenario, List<Subject> fleet) {
         return scenario.roster().program();
     }
 
-    /** The same clusters under another program. */
+    /** Returns the same cluster states under another program. */
     public Standpoint under(Program other) {
         return new Standpoint(scenario.in(Roster.of(other, fleet)), fleet);
     }
 
-    /** How many programs to simulate, for so many simulated clusters altogether. */
+    /** Returns how many simulations fit into a budget for the total number of simulated clusters. */
     public int runs(int clusters) {
         return Math.max(
                 1, Math.min(MOST_RUNS, clusters / Math.max(1, scenario.roster().size())));
@@ -37,7 +40,7 @@ public record Standpoint(Scenario scenario, List<Subject> fleet) {
         return Prospect.of(scenario, runs);
     }
 
-    /** How long it goes on, if every step takes what is expected. */
+    /** Returns the remaining duration if every step takes its expected time. */
     public Duration length() {
         Odds none = Odds.NONE.with(scenario.odds().tempo());
         return Simulator.run(scenario.with(none), Forecasts.SEED).length();

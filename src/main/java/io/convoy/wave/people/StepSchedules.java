@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What is ahead of each cluster: the steps of its plan, else what clusters of its kind and size usually need. */
+/**
+ * Provides each cluster's steps for a simulation: those of its run or approved plan or, failing that, the typical steps
+ * for its kind and size.
+ */
 @ApplicationScoped
 class StepSchedules {
 
@@ -41,7 +44,7 @@ class StepSchedules {
         return StepSchedule.of(steps.stream().map(StepSchedules::leg).toList());
     }
 
-    /** In the roster's order. */
+    /** Returns the schedule of each cluster, in roster order. */
     List<StepSchedule> of(Roster roster, Situation situation) {
         Map<ClusterName, Run> latest = runs.latest();
         Map<ClusterName, StepSchedule> approved = planned.all();
@@ -57,7 +60,10 @@ class StepSchedules {
         return courses;
     }
 
-    /** Empty where the run's plan cannot be read. */
+    /**
+     * Returns the run's schedule at its current position, or empty if the run is not at a step or its plan is
+     * unreadable.
+     */
     private Optional<StepSchedule> begun(Run run, Instant now) {
         List<RunReport.StepReport> steps = runs.steps(run);
         if (!(run.state() instanceof RunState.Active at) || steps.isEmpty()) {

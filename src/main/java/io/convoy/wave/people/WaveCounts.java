@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How many clusters of a wave are how far.
+ * The number of a wave's clusters in each phase.
  *
- * @param clusters all of them
- * @param notApproved those of {@code notStarted} whose plan nobody has approved
- * @param needAttention those of {@code moving} that cannot go on by themselves
+ * @param clusters the total
+ * @param notApproved the part of {@code notStarted} that has no approved plan
+ * @param needAttention the part of {@code moving} that cannot continue without an operator
  */
 public record WaveCounts(
         long clusters,

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The windows and freezes of a cluster as they are now.
+ * The current state of a cluster's windows and change freezes.
  *
- * @param open whether it may be worked on
- * @param changes when it closes, or opens again; empty where it stays as it is
+ * @param open whether disruptive steps may start now
+ * @param changes when the window next closes or opens; empty if it never does
  */
 public record WorkWindow(boolean open, Optional<Instant> changes) {
 

@@ -1,5 +1,6 @@
 /**
- * What people say of a program, and what they are told of it. Its doors are {@link Forecasts} and {@link Programs}.
+ * The services with which operators change, inspect and forecast the program. Start with {@link ForecastService} and
+ * {@link ProgramService}.
  */
 @NullMarked
 package io.convoy.wave.people;

@@ -3,8 +3,8 @@ package io.convoy.wave.store;
 import java.time.Instant;
 
 /**
- * What somebody has decided of one cluster, apart from its plan.
+ * An operator's decision to skip or retry one cluster.
  *
- * @param skips whether it stays out of the program; else it goes again, with the plan that was approved for it
+ * @param isSkipped true if the cluster is left out of the program; false if it is retried with its approved plan
  */
 public record Choice(boolean skips, String reason, String by, Instant at) {}

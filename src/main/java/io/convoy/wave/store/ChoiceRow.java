@@ -7,7 +7,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** A row of {@code cluster_choice}. */
+/** A row of {@code cluster_choice}, which stores a {@link SkipDecision}. */
 @Entity
 @Table(name = "cluster_choice")
 class ChoiceRow {

@@ -11,7 +11,10 @@ import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** The standing holds in PostgreSQL. Joins the caller's transaction; no step begins while one that changes them is about to commit. */
+/**
+ * Stores holds in PostgreSQL. Methods join the caller's transaction, and no step can start while a change to the holds
+ * is uncommitted.
+ */
 @ApplicationScoped
 public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRows {
 
@@ -41,7 +44,7 @@ public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, Unread
         getEntityManager().merge(new HoldRow(hold));
     }
 
-    /** Whether there was one. */
+    /** Removes the hold on a scope, and returns whether there was one. */
     public boolean remove(HoldScope scope) {
         fence.beforeRule();
         notifier.notifyAdmissionDue();

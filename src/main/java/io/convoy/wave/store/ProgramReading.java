@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the stored program. Where that cannot be done, the last one that was written and can be read stands in: the audit log
- * has them all. Before the first one nothing is in the program, so nothing starts, and what moves goes on.
+ * Parses the stored program. If it is unreadable, the last readable version from the audit log is used instead. If
+ * there is none, the program is empty, so nothing starts and active runs continue.
  */
 @ApplicationScoped
 class ProgramReading {
@@ -27,7 +27,7 @@ class ProgramReading {
         this.audit = audit;
     }
 
-    /** What a document says. */
+    /** The result of parsing a program document, including the parts that could not be read. */
     record Reading(String document, Program program, List<Unreadable> unreadable) {}
 
     Reading of(String document) {
@@ -77,7 +77,7 @@ class ProgramReading {
         return audit.list(after, AuditLog.MOST_LISTED, Optional.of("program"));
     }
 
-    /** Empty for another act, and for a program that cannot be read either. */
+    /** Returns the program in an audit entry, or empty if the entry has none or it is unreadable. */
     private static Optional<Program> written(AuditEntry entry) {
         try {
             String document =

@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** The one row of {@code program}. */
+/** The single row of the {@code program} table. */
 @Entity
 @Table(name = "program")
 class ProgramRow {

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The program in PostgreSQL, with what people have said of its waves and clusters. Joins the caller's transaction, and has admission look
- * when it commits.
+ * Stores the program, the states of its waves and the skip decisions in PostgreSQL. Methods join the caller's
+ * transaction, and writes trigger an admission cycle on commit.
  */
 @ApplicationScoped
 public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>, UnreadableRows {
@@ -39,9 +39,9 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     }
 
     /**
-     * The program with its version, as it stands now, whatever the transaction has read of it before.
+     * The program and its version, queried afresh regardless of what the transaction has read before.
      *
-     * @param version grows with every change; 0 before the first
+     * @param version increases with every change; 0 before the first
      */
     public record Versioned(long version, Program program) {}
 
@@ -59,7 +59,7 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .orElse(new Versioned(0, Program.EMPTY));
     }
 
-    /** Grows with every change; 0 before the first. */
+    /** Returns the program's version, which increases with every change and is 0 before the first. */
     public long version() {
         return getEntityManager()
                 .createQuery("select version from ProgramRow", Long.class)
@@ -68,18 +68,17 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .orElse(0L);
     }
 
-    /** Nobody else admits or changes the program until the transaction ends. */
+    /** Prevents other transactions from admitting clusters or changing the program until this transaction ends. */
     public void lock() {
         if (findById(ProgramRow.ONLY, LockModeType.PESSIMISTIC_WRITE) == null) {
-            // There is no row yet for which to wait; this lock lets others look for it,
-            // and nobody else write the first one.
+            // There is no row to lock yet. This table lock allows reads but stops others from inserting the first row.
             getEntityManager()
                     .createNativeQuery("lock table program in share row exclusive mode")
                     .executeUpdate();
         }
     }
 
-    /** The same, and no hold is set until the transaction ends: what starts in it starts under none. */
+    /** Like {@link #lockProgram}, but also blocks new holds, so that no run starts under a hold that is being set. */
     public void lockToStart() {
         lock();
         fence.beforeBeginning();
@@ -99,14 +98,14 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
         notifier.notifyAdmissionDue();
     }
 
-    /** What people have said of waves; nothing of the others. */
+    /** Returns the stored status of each wave. Waves that were never started, paused or aborted are absent. */
     public Map<String, WaveStanding> waves() {
         Map<String, WaveStanding> standings = new TreeMap<>();
         waveRows().read().forEach(wave -> standings.put(wave.getKey(), wave.getValue()));
         return standings;
     }
 
-    /** A wave whose state cannot be read is as if nobody had said anything of it: it starts nothing. */
+    /** Reads the wave rows. A wave whose row is unreadable counts as not started, so it admits nothing. */
     private Sifted<Map.Entry<String, WaveStanding>> waveRows() {
         return Sifted.of(
                 "wave",
@@ -115,7 +114,7 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 row -> Map.entry(row.name, row.standing()));
     }
 
-    /** What cannot be read of the program, its waves and the choices. */
+    /** Returns the unreadable parts of the program, the wave states and the skip decisions. */
     @Override
     public List<Unreadable> unreadable() {
         Stream<Unreadable> program = getEntityManager()
@@ -132,14 +131,14 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
         notifier.notifyAdmissionDue();
     }
 
-    /** Who has started a wave that goes on. */
+    /** Returns who started a wave, or empty if the wave is not currently started. */
     public Optional<String> starterOf(String wave) {
         return Optional.ofNullable(getEntityManager().find(WaveRow.class, wave))
                 .filter(row -> row.state.equals(WaveState.STARTED.name()))
                 .map(row -> row.changedBy);
     }
 
-    /** What was said of waves that are not there any more does not hold for others of the same name. */
+    /** Deletes the states of removed waves, so that a later wave with the same name does not inherit them. */
     public void forgetWavesBut(Set<String> names) {
         getEntityManager()
                 .createQuery("from WaveRow", WaveRow.class)

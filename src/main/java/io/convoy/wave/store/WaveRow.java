@@ -34,7 +34,7 @@ class WaveRow {
     @Column(name = "changed_by")
     String changedBy;
 
-    /** For whom it was started, with a space between; null where that is whoever is in it. */
+    /** The clusters for which the wave was started, separated by spaces. Null means all of its current clusters. */
     @Column
     @Nullable
     String members;

@@ -1,4 +1,7 @@
-/** The program and what people have decided of it, in PostgreSQL. Its doors are {@link ProgramStore} and {@link HoldStore}. */
+/**
+ * Stores the program, holds and operators' decisions about waves and clusters in PostgreSQL. Start with {@link
+ * ProgramStore} and {@link HoldStore}.
+ */
 @NullMarked
 package io.convoy.wave.store;
 

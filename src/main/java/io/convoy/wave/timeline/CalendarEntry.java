@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Something that people want to know the day of.
+ * An event in the program's calendar.
  *
- * @param cluster that it is of; empty for windows, freezes and holds
- * @param select which clusters a window or freeze is for; empty for all
+ * @param cluster the cluster that the event concerns; empty for windows, freezes and holds on several clusters
+ * @param select the clusters to which a window or freeze applies; empty for all
  */
 public record CalendarEntry(
         Kind kind, String name, Optional<ClusterName> cluster, Optional<String> select, Span span, String detail) {
 
-    /** What it is. Of a cluster all but {@code MOVED} is expected, not certain. */
+    /** The kind of event. All cluster events except {@code MOVED} are forecasts. */
     public enum Kind {
         FREEZE("Freeze"),
         HOLD("Hold"),
@@ -47,7 +47,7 @@ public record CalendarEntry(
 
     private static final Duration MOMENT = Duration.ofMinutes(30);
 
-    /** Those that touch a stretch of time, by their beginning. */
+    /** Returns the entries that overlap a time range, ordered by their start. */
     public static List<CalendarEntry> of(Timeline timeline, Span view) {
         List<CalendarEntry> entries = new ArrayList<>();
         timeline.freezes().forEach(lane -> entries.addAll(of(Kind.FREEZE, lane)));

@@ -12,7 +12,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 
-/** A calendar that other programs subscribe to (RFC 5545). An entry keeps its identity when its time changes. */
+/** Renders calendar entries as an iCalendar feed (RFC 5545). A cluster's event keeps its UID when its time changes. */
 @SuppressWarnings("JavaUtilDate") // The API of biweekly takes java.util.Date.
 public final class CalendarFeed {
 

@@ -12,13 +12,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The program on an axis of time.
+ * The past and forecast schedule of the program.
  *
- * @param now when the clusters stood as it says
- * @param forecastAt when the expected times were simulated; empty while that is being done
- * @param end when the program is expected to have ended
- * @param windows when clusters may be worked on, of the stretch of time that was asked for
- * @param freezes when they may not be
+ * @param now when the clusters' states were read
+ * @param forecastAt when the expected times were simulated; empty while the simulation is running
+ * @param end when the program is expected to end
+ * @param windows the change windows within the requested time range
+ * @param freezes the change freezes
  */
 public record Timeline(
         Instant now,
@@ -29,13 +29,13 @@ public record Timeline(
         List<Lane> freezes,
         List<Hold> holds) {
 
-    /** How far a cluster is. */
+    /** The migration progress of a cluster. */
     public enum Progress {
         MOVED,
         MOVING,
         NEEDS_ATTENTION,
         EXPECTED,
-        /** It would not move as things are. */
+        /** The cluster would never migrate under the current program. */
         NEVER,
         ROLLED_BACK,
         SKIPPED;
@@ -45,7 +45,12 @@ public record Timeline(
         }
     }
 
-    /** When something ends: as likely before as after {@code likely}, and nine times out of ten by {@code latest}. */
+    /**
+     * An estimated end time.
+     *
+     * @param likely the median (P50)
+     * @param latest the 90th percentile (P90)
+     */
     public record Outcome(Optional<Instant> likely, Optional<Instant> latest) {
 
         public static final Outcome UNKNOWN = new Outcome(Optional.empty(), Optional.empty());
@@ -62,7 +67,7 @@ public record Timeline(
             clusters = List.copyOf(clusters);
         }
 
-        /** When its first cluster began or is expected to. */
+        /** Returns when the wave's first cluster started or is expected to start. */
         public Optional<Instant> start() {
             return clusters.stream().flatMap(bar -> bar.start().stream()).min(Instant::compareTo);
         }
@@ -80,14 +85,14 @@ public record Timeline(
     }
 
     /**
-     * One cluster.
+     * One cluster on the timeline.
      *
-     * @param start when it began, or is expected to
-     * @param cutover when its clients are expected to change from the old side to the new one; empty once they have
+     * @param start when it started or is expected to start
+     * @param cutover when its clients are expected to move to the target; empty once they have
      * @param noReturn when it is expected to pass its point of no return
-     * @param critical whether the end of the program waits for it
-     * @param held whether a hold keeps it still
-     * @param waitsFor why it has not started; empty where it has
+     * @param critical whether it is on the critical chain
+     * @param held whether a hold applies to it
+     * @param waitsFor why it has not started; empty if it has
      */
     public record Bar(
             ClusterName cluster,
@@ -101,9 +106,9 @@ public record Timeline(
             Optional<Waits> waitsFor) {}
 
     /**
-     * A window or a freeze.
+     * A window or a change freeze with its time spans.
      *
-     * @param select which clusters it is for; empty for all
+     * @param select the clusters to which it applies; empty for all
      */
     public record Lane(String name, Optional<String> select, Optional<String> reason, List<Span> spans) {
         public Lane {
@@ -122,7 +127,7 @@ public record Timeline(
         return waves.stream().flatMap(wave -> wave.clusters().stream());
     }
 
-    /** From the first beginning to the latest end; of an empty program the next four weeks. */
+    /** Returns the range from the first start to the latest end. It always includes the next 24 hours. */
     public Span whole() {
         Instant from = Stream.concat(Stream.of(now), waves.stream().flatMap(wave -> wave.start().stream()))
                 .min(Instant::compareTo)

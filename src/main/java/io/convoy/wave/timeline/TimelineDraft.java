@@ -33,10 +33,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together what is stored of a program and what was simulated of it. */
+/** Builds a {@link Timeline} from a program's stored state and its forecast. */
 final class TimelineDraft {
 
-    /** Windows that open every night are not worked out for years. */
+    /** Windows are omitted for longer ranges, because a nightly window would produce too many spans. */
     private static final Duration MOST_WINDOWS = Duration.ofDays(100);
 
     private final Roster roster;
@@ -47,7 +47,9 @@ final class TimelineDraft {
     private final Set<ClusterName> critical;
 
     /**
-     * @param begins of the newest run of each cluster that has one
+     * Creates a builder.
+     *
+     * @param runStarts the start of each cluster's latest run
      */
     TimelineDraft(Roster roster, Situation situation, Map<ClusterName, Instant> begins, Optional<Prospect> prospect) {
         this.roster = roster;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The stored program on an axis of time. */
+/** Provides the timeline of the stored program. */
 @ApplicationScoped
 public class Timelines {
 
@@ -34,9 +34,10 @@ public class Timelines {
     }
 
     /**
-     * When the program is expected to have ended, by the last forecast; unknown while there is none of the present program.
+     * Returns the program's expected end according to the latest forecast. It is unknown until the current program has
+     * a forecast.
      *
-     * @param patience how long the caller waits for one
+     * @param timeout how long to wait for a forecast
      */
     public Outcome end(Duration patience) {
         return prospects
@@ -45,7 +46,7 @@ public class Timelines {
                 .orElse(Outcome.UNKNOWN);
     }
 
-    /** When each cluster is expected to start, by the last forecast; nobody waits for a new one. */
+    /** Returns each cluster's expected start according to the latest forecast, without waiting for a new one. */
     public Function<ClusterName, Optional<Instant>> starts() {
         Optional<Prospect> last = prospects.recent(Duration.ZERO);
         return cluster -> last.flatMap(prospect ->
@@ -53,10 +54,10 @@ public class Timelines {
     }
 
     /**
-     * As it stands now.
+     * Returns the current timeline.
      *
-     * @param view the stretch of time of which windows are wanted
-     * @param patience how long the caller waits for expected times, if nobody has asked for them lately
+     * @param range the time range for which windows are computed
+     * @param timeout how long to wait for a forecast if none is cached
      */
     public Timeline present(Span view, Duration patience) {
         Optional<Prospect> prospect = prospects.recent(patience);

@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Notes every ten minutes how the program stands, also while nobody looks at it. */
+/** Records the program's expected end and limit usage every ten minutes, even if no page is open. */
 @ApplicationScoped
 class TrendMonitor {
 
@@ -35,7 +35,7 @@ class TrendMonitor {
             delayed = "10m",
             concurrentExecution = ConcurrentExecution.SKIP)
     void note() {
-        // A program without clusters ends at once: the first real one would seem months late beside it.
+        // Skip an empty program. It ends immediately, so the first real forecast would appear to be months late.
         if (QuarkusTransaction.requiringNew().call(reports::roster).size() > 0) {
             trends.note(clock.instant(), timelines.end(PATIENCE).likely(), progress.limits());
         }

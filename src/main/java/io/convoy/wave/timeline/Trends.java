@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** How the program stood in each hour of the last week. */
+/** Stores hourly samples of the program's expected end and limit usage for the last week. */
 @ApplicationScoped
 public class Trends {
 
@@ -31,13 +31,17 @@ public class Trends {
         this.database = database;
     }
 
-    /** When the program was likely to end, as forecast in an hour. */
+    /** The program's median expected end, as forecast in the given hour. */
     public record EndSample(Instant hour, Instant likely) {}
 
-    /** The most that was seen taken of a limit in an hour; hours in which nothing was have none. */
+    /**
+     * The highest observed usage of a limit in one hour. Hours without usage have no sample.
+     *
+     * @param most the limit's maximum
+     */
     public record LimitSample(Instant hour, String limit, long used, long most) {}
 
-    /** Repeating it does no harm, nor do other instances that do the same. */
+    /** Records a sample and deletes expired ones. It is safe to repeat, also from several instances. */
     @Transactional
     void note(Instant now, Optional<Instant> end, List<LimitUse> limits) {
         Instant hour = now.truncatedTo(ChronoUnit.HOURS);
@@ -49,13 +53,13 @@ public class Trends {
         change("delete from limit_use where hour < ?1", hour.minus(KEPT));
     }
 
-    /** The oldest first. */
+    /** Returns the samples of the expected end, oldest first. */
     @Transactional
     public List<EndSample> ends() {
         return read("select hour, likely from program_end order by hour", EndSample.class);
     }
 
-    /** The oldest first. */
+    /** Returns the samples of limit usage, oldest first. */
     @Transactional
     public List<LimitSample> limits() {
         return read("select hour, name, used, most from limit_use order by hour, name", LimitSample.class);

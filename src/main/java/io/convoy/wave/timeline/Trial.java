@@ -15,24 +15,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a changed program would do to the times at which things end. Nothing of it is stored.
+ * The predicted effect of a program change on end times. Nothing is stored.
  *
- * @param changes in the program's lines, with a few around them
- * @param end of the program
- * @param waves that are in one of the two programs
- * @param clusters that would end at another time, those that are moved the most first
- * @param never clusters that would not move at all, and why
+ * @param changes the diff of the program, with a few lines of context
+ * @param end the shift of the program's end
+ * @param waves the shift of each wave that is in either program
+ * @param clusters the clusters whose end changes, largest shift first
+ * @param never the clusters that would never migrate, each with the reason
  */
 public record Trial(
         List<LineChange> changes, Shift end, List<Shift> waves, List<Shift> clusters, Map<String, String> never) {
 
-    /** Smaller ones are chance. */
+    /** Smaller shifts are simulation noise. */
     private static final Duration LEAST = Duration.ofHours(1);
 
-    /** What ends at another time; an unknown end is one that never comes, or of what is not in that program. */
+    /**
+     * The end of a program, wave or cluster before ({@code now}) and after ({@code then}) the change. An end is unknown
+     * if it never comes or the item is not in that program.
+     */
     public record Shift(String name, Outcome now, Outcome then) {
 
-        /** How much later, negative for sooner; empty where one of the two ends never comes. */
+        /** Returns how much later the end becomes, negative if earlier, or empty if either end is unknown. */
         public Optional<Duration> later() {
             return now.likely().flatMap(before -> then.likely().map(after -> Duration.between(before, after)));
         }
@@ -90,7 +93,9 @@ public record Trial(
                 .count();
     }
 
-    /** Of them, or of those that never end any more. */
+    /**
+     * Returns the number of clusters whose end is later or not comparable, for example because they would never end.
+     */
     public long later() {
         return clusters.size() - sooner();
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** What would be if the program were another one. */
+/** Simulates alternative programs to predict the effect of a change. */
 @ApplicationScoped
 public class Trials {
 
@@ -19,7 +19,7 @@ public class Trials {
 
     private final Forecasts forecasts;
     private final Programs programs;
-    /** Each takes seconds of all cores. */
+    /** Only one evaluation runs at a time, because each uses all cores for seconds. */
     private final Semaphore one = new Semaphore(1, true);
 
     Trials(Forecasts forecasts, Programs programs) {
@@ -27,7 +27,7 @@ public class Trials {
         this.programs = programs;
     }
 
-    /** Throws a refusal where the program could not be stored, or a change is not understood. */
+    /** Compares a changed program with the stored one. Throws if the result is invalid or a change cannot be parsed. */
     public Trial of(Program program, List<String> changes) {
         Program tried = changed(program, changes);
         programs.check(tried);
@@ -38,7 +38,7 @@ public class Trials {
         });
     }
 
-    /** The program with single changes such as {@code limits.clusters=12}; refused where one is not understood. */
+    /** Applies changes such as {@code limits.clusters=12} to a program. Throws if one cannot be parsed. */
     public static Program changed(Program program, List<String> changes) {
         Program changed = program;
         for (String change : changes) {
@@ -47,7 +47,7 @@ public class Trials {
         return changed;
     }
 
-    /** What each limit and rule of the stored program costs, the most expensive first. */
+    /** Returns the cost of each limit and rule of the stored program, most expensive first. */
     public List<LimitCost> costs() {
         return alone(() -> {
             Standpoint now = forecasts.standpoint();

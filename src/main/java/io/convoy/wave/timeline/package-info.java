@@ -1,6 +1,6 @@
 /**
- * The program on an axis of time: what has moved, what moves, and what is expected, also if something were changed. Its doors are
- * {@link Timelines} and {@link Trials}.
+ * The program's timeline: past, current and forecast migrations, and what-if analyses. Start with {@link
+ * TimelineService} and {@link WhatIfService}.
  */
 @NullMarked
 package io.convoy.wave.timeline;

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which clusters come after which: by dependencies, by the order of waves, and behind a wave's pilots.
+ * The graph of which clusters must wait for which, because of dependencies, the order of waves, or a wave's pilots.
  *
- * <p>Besides a place for each member there are two for each wave: "its pilots have moved" and "it has ended".
+ * <p>It has one node per cluster and two per wave: "its pilots are migrated" and "it has ended".
  */
 final class Followers {
 
@@ -60,7 +60,7 @@ final class Followers {
         return pilotsOf(wave) + 1;
     }
 
-    /** What waits for these members, and they themselves where they have not started. */
+    /** Returns the work that waits for these clusters, including the clusters themselves if they have not started. */
     HeldUp by(Collection<Member> members) {
         BitSet seen = new BitSet();
         Deque<Integer> open = new ArrayDeque<>();
@@ -96,7 +96,7 @@ final class Followers {
             return known;
         }
         Duration own = isWaiting(place) ? roster.members().get(place).subject().expected() : Duration.ZERO;
-        // In a ring, which is reported elsewhere, the chain ends here.
+        // Store a provisional value, so that the recursion ends in a dependency cycle. Cycles are reported elsewhere.
         chains.put(place, own);
         Duration longest = next.get(place).stream()
                 .map(this::chainFrom)

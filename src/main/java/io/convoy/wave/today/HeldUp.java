@@ -3,10 +3,10 @@ package io.convoy.wave.today;
 import java.time.Duration;
 
 /**
- * What cannot begin before something else has gone on.
+ * The work that cannot start until an action item is resolved.
  *
- * @param clusters how many
- * @param work the longest chain of their moves, one after the other
+ * @param clusterCount the number of blocked clusters
+ * @param longestChain the duration of the longest sequence of their migrations
  */
 public record HeldUp(int clusters, Duration work) implements Comparable<HeldUp> {
 

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that waits for somebody.
+ * Something that needs an operator's action.
  *
- * @param clusters that wait because of it, the first ones first; empty where it is about none
- * @param wave that it is about; empty where it is about single clusters
- * @param run that it is about, if it is about one
- * @param act what somebody is to do, as an imperative
- * @param why in one sentence
- * @param instructions what to do by hand, in full; mostly none
- * @param command that does it, or that shows what has to be known first
- * @param since when it waits; empty where nobody has written that down
+ * @param clusters the clusters that wait for it, earliest first; may be empty
+ * @param wave the wave that it concerns; empty if it concerns individual clusters
+ * @param run the run that it concerns, if any
+ * @param action what to do, as an imperative
+ * @param reason the reason in one sentence
+ * @param instructions the full manual instructions; usually empty
+ * @param command the command that resolves it, or that shows what to check first
+ * @param since since when it has been waiting; empty if unknown
  */
 public record Matter(
         Kind kind,
@@ -30,27 +30,27 @@ public record Matter(
         Optional<Instant> since,
         HeldUp heldUp) {
 
-    /** What is wanted of people. */
+    /** The kind of action that is needed. */
     public enum Kind {
-        /** A run has a question. */
+        /** A run waits for an answer to a gate. */
         ANSWER,
         /** A run waits for the operator to start, stop, reconfigure or delete nodes. */
         ACT,
-        /** A run cannot go on by itself. */
+        /** A run has failed or is blocked, and cannot continue without an operator. */
         REPAIR,
-        /** Somebody has paused a run. */
+        /** An operator has paused a run. */
         RESUME,
         /** A plan waits for its approval. */
         REVIEW,
         /** A cluster has no plan. */
         PLAN,
-        /** A wave could go on. */
+        /** A wave needs to be started or resumed. */
         WAVE,
-        /** A hold stands that does not end by itself. */
+        /** A hold without an end time is active. */
         HOLD,
-        /** As the program is, clusters will never start. */
+        /** Some clusters can never start under the current program. */
         PROGRAM,
-        /** Messages do not reach somebody's automation. */
+        /** Events cannot be delivered to a webhook. */
         WEBHOOK
     }
 
@@ -59,7 +59,7 @@ public record Matter(
         instructions = List.copyOf(instructions);
     }
 
-    /** A matter without instructions. */
+    /** Creates an action item without instructions. */
     Matter(
             Kind kind,
             List<ClusterName> clusters,

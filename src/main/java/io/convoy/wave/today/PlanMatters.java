@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Plans that are missing or not approved: one matter for all of a wave, since people review them in one go. */
+/**
+ * Creates the action items for missing and unapproved plans. They are grouped by wave, because operators review a
+ * wave's plans together.
+ */
 final class PlanMatters {
 
     private final Set<ClusterName> planned;
@@ -44,7 +47,7 @@ final class PlanMatters {
                 .filter(member -> !planned.contains(member.cluster()))
                 .toList();
         return Stream.of(
-                        matter(Kind.REVIEW, "Review the plan", "Nobody has approved it", "review", wave, toReview),
+                        matter(Kind.REVIEW, "Review the plan", "It is not approved yet", "review", wave, toReview),
                         matter(Kind.PLAN, "Make a plan", "There is none yet", "plan", wave, toPlan))
                 .flatMap(Optional::stream);
     }

@@ -16,10 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What keeps clusters from starting until somebody changes it: one matter for all that are kept by the same. */
+/**
+ * Creates the action items for clusters that cannot start until an operator changes a hold, a wave or the program.
+ * Clusters with the same withhold reason share one item.
+ */
 final class ProgramMatters {
 
-    /** By the kind of what keeps clusters, or the state of their wave. What lets go by itself, or is told elsewhere, is not here. */
+    /**
+     * The templates by kind of withhold reason, or by wave state. Reasons that end by themselves or are reported
+     * elsewhere are not listed.
+     */
     private static final Map<String, Ask> ASKS = Map.of(
             "HELD", new Ask(Kind.HOLD, "Release the hold, or give it an end", "get holds"),
             "JOINED_LATER", new Ask(Kind.WAVE, "Start wave %s again", "wave start %s"),
@@ -58,7 +64,10 @@ final class ProgramMatters {
         return Optional.ofNullable(ASKS.get(key));
     }
 
-    /** Nobody is asked to start a wave that would wait for another one. */
+    /**
+     * Returns whether the wave's predecessors have ended. The operator is not asked to start a wave that would only
+     * wait.
+     */
     private boolean isItsTurn(Wave wave) {
         return wave.after().isEmpty()
                 || roster.members().stream()

@@ -8,7 +8,7 @@ import io.convoy.wave.today.Matter.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs that wait for a person. */
+/** Creates the action items for runs that wait for an operator. */
 final class RunMatters {
 
     private final Roster roster;
@@ -20,10 +20,10 @@ final class RunMatters {
     }
 
     /**
-     * What the run needs from a person, if anything.
+     * Returns what the run needs from an operator, if anything.
      *
-     * @param asks whether the step at which it stands has a question for a person
-     * @param request what that step waits for the operator to do
+     * @param awaitsAnswer whether the current step asks an operator for an answer
+     * @param request what the current step needs the operator to do
      */
     Optional<Matter> of(Run run, boolean asks, Optional<OperatorRequest> request) {
         if (run.state() instanceof RunState.NeedsAttention) {

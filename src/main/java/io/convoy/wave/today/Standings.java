@@ -5,11 +5,12 @@ import io.convoy.program.decide.Phase;
 import java.util.Collection;
 
 /**
- * How many clusters of the program are how far.
+ * The number of the program's clusters in each state.
  *
- * @param moving without those in trouble
- * @param trouble they move, and cannot go on by themselves
- * @param out rolled back or skipped
+ * @param moved the migrated clusters
+ * @param moving the migrating clusters, excluding those in {@code trouble}
+ * @param trouble the migrating clusters that need attention
+ * @param out the clusters that were rolled back or skipped
  */
 public record Standings(long clusters, long moved, long moving, long trouble, long waiting, long out) {
 
@@ -24,7 +25,7 @@ public record Standings(long clusters, long moved, long moving, long trouble, lo
                 count(members, Phase.ROLLED_BACK) + count(members, Phase.SKIPPED));
     }
 
-    /** How many have not ended. */
+    /** Returns the number of clusters that have not finished. */
     public long remaining() {
         return moving + trouble + waiting;
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds out what needs somebody now. */
+/** Collects everything that currently needs an operator's action. */
 @ApplicationScoped
 public class Today {
 
@@ -41,9 +41,9 @@ public class Today {
     }
 
     /**
-     * What needs somebody now.
+     * The open action items, with the cluster counts.
      *
-     * @param matters what holds up most first
+     * @param items ordered by how much they block, most first
      */
     public record Agenda(Standings standings, List<Matter> matters) {
         public Agenda {
@@ -52,9 +52,9 @@ public class Today {
     }
 
     /**
-     * What needs somebody now.
+     * Returns the open action items.
      *
-     * @param seen those clusters that are counted, for people who may not see all
+     * @param isVisible selects the clusters that are counted, for users who may not see all of them
      */
     @Transactional
     public Agenda agenda(Predicate<ClusterName> seen) {

@@ -1,4 +1,7 @@
-/** What waits for somebody, and what that holds up. Its door is {@link Today}; all else is pure. */
+/**
+ * Determines what needs an operator's action, and what each item blocks. Start with {@link ActionItemService}; the
+ * other classes are pure.
+ */
 @NullMarked
 package io.convoy.wave.today;
 

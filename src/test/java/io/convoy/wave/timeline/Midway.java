@@ -20,12 +20,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The program of 2023 on some day of it, as if it had gone as expected so far. */
+/**
+ * Builds the timeline of the sample program of 2023 at a given moment, assuming that it has gone as expected until
+ * then.
+ */
 public final class Midway {
 
     private Midway() {}
 
-    /** With as many simulated programs for what is still to come. */
+    /**
+     * Returns the timeline at {@code now}.
+     *
+     * @param simulationCount the number of simulations for the forecast of the remaining work
+     */
     public static Timeline of(Instant now, int runs) {
         Scenario whole = Program2023.scenario(Program2023.program(), Odds.NONE);
         Simulated course = Simulator.run(whole, 1);
