@@ -1,4 +1,4 @@
-/** Real servers as child processes on loopback addresses: for the demo, for rehearsals and for integration tests. */
+/** Runs real servers as child processes on loopback addresses, for the demo, rehearsals and integration tests. */
 @NullMarked
 package io.convoy.lab;
 

@@ -11,8 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * An application with lightweight transactions: it claims number after number, and tries to claim earlier ones again, which must
- * never succeed. Meanwhile half of the accounts keep changing their branch, and with it their row of the view.
+ * A lab workload that uses lightweight transactions. It claims consecutive numbers and tries to claim earlier ones
+ * again, which must never succeed. It also keeps changing the branch of half of the accounts, which moves their rows in
+ * a materialized view.
  */
 public final class BankClient {
 
@@ -25,7 +26,7 @@ public final class BankClient {
     private volatile boolean stopped;
     private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
 
-    /** Returns after its first transaction. */
+    /** Starts the workload and returns after its first transaction. */
     public void start(ClientRoute route) {
         CqlSession session = route.connect();
         stopped = false;
@@ -58,7 +59,7 @@ public final class BankClient {
         }
     }
 
-    /** Returns when it has no connection any more. */
+    /** Stops the workload and waits until its session is closed. */
     public void stop() {
         stopped = true;
         work.join();
@@ -68,7 +69,7 @@ public final class BankClient {
         return claims.count();
     }
 
-    /** Stops it, and says what was lost or has failed. */
+    /** Stops the workload and describes lost claims or failed requests. The result is empty if there were none. */
     public Optional<String> fault(ClientRoute route) {
         stop();
         BitSet lost = claims.copy();

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Tables that a careless move damages without an error: one with a view and an index, and one whose replicas are stale. */
+/**
+ * Lab tables that a careless migration would damage silently: one with a materialized view and an index, and one with
+ * stale replicas.
+ */
 public final class BankTables {
 
     public static final int STALE_ROWS = 300;
@@ -29,7 +32,10 @@ public final class BankTables {
 
     private BankTables() {}
 
-    /** On three nodes. Receipts get their third replica after they were written and no repair, so just a quorum has each. */
+    /**
+     * Creates and fills the tables in a datacenter of three nodes. The receipts get their third replica after they are
+     * written and are never repaired, so only a quorum holds each row.
+     */
     public static void create(ClientRoute operator) {
         String datacenter = operator.localDatacenter();
         try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
@@ -53,7 +59,10 @@ public final class BankTables {
                 .setSerialConsistencyLevel(DefaultConsistencyLevel.LOCAL_SERIAL);
     }
 
-    /** What is wrong with them in a datacenter, once nobody writes. */
+    /**
+     * Describes missing rows and inconsistent indexes or views in one datacenter. Call this only after all writes have
+     * stopped.
+     */
     public static List<String> objections(ClientRoute route) {
         try (CqlSession session = route.connect()) {
             Set<String> accounts = accounts(session, "accounts");
@@ -70,7 +79,7 @@ public final class BankTables {
             if (!indexed.equals(accounts)) {
                 objections.add("the index of bank.accounts finds other rows than its table has");
             }
-            // A view follows its table a moment later.
+            // A materialized view is updated shortly after its base table.
             if (!Pause.until(VIEW_LIMIT, () -> accounts(session, "by_branch").equals(accounts))) {
                 objections.add("the view bank.by_branch has other rows than its table");
             }

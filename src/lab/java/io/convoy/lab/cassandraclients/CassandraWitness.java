@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that writes numbered rows and reads them back all through a migration, at {@code LOCAL_QUORUM} as an
- * ordinary role, and in the end says whether every acknowledged row is still there.
+ * A lab client that writes numbered rows and reads them back throughout a migration, at {@code LOCAL_QUORUM} and with
+ * an unprivileged role. At the end it reports whether every acknowledged row still exists.
  */
 public final class CassandraWitness implements AutoCloseable {
 
@@ -46,7 +46,7 @@ public final class CassandraWitness implements AutoCloseable {
         worker.setDaemon(true);
     }
 
-    /** Makes the witness's keyspace and table and lets the application role use them. */
+    /** Creates the witness's keyspace and table and grants the application role access to them. */
     public static void createSchema(ClientRoute operator, Map<String, Integer> replicationFactors) {
         try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
             WitnessStatements.createSchema(session, new KeyspaceLayout.NetworkTopology(KEYSPACE, replicationFactors));
@@ -54,9 +54,9 @@ public final class CassandraWitness implements AutoCloseable {
     }
 
     /**
-     * Begins its work.
+     * Starts a witness on a background thread.
      *
-     * @param perSecond so many writes and as many reads
+     * @param writesPerSecond the write rate; every write is followed by one read
      */
     public static CassandraWitness start(ClientRoute route, int perSecond) {
         CassandraWitness witness = new CassandraWitness(route, perSecond);
@@ -64,12 +64,15 @@ public final class CassandraWitness implements AutoCloseable {
         return witness;
     }
 
-    /** Names what goes on from now on; times are told by phase. */
+    /** Starts a new named phase. Latencies are reported per phase. */
     public void phase(String name) {
         phases.begin(name);
     }
 
-    /** Moves this client to another datacenter, as its owner's deployment would; returns when it is done. */
+    /**
+     * Switches this client to another datacenter, as a redeployment of an application would, and returns when the
+     * switch is complete.
+     */
     public void cutOver(ClientRoute route) {
         client.cutOver(route);
     }
@@ -139,7 +142,8 @@ public final class CassandraWitness implements AutoCloseable {
     }
 
     /**
-     * Counts, for each contact point of the route, how many of these rows its own copy lacks. The witness keeps working.
+     * Counts, for each contact point, how many of the given rows are missing from that node's own replica. The witness
+     * keeps running.
      */
     public Map<String, Long> countMissingByNode(ClientRoute route, BitSet acknowledged) {
         try (CqlSession session = route.connect()) {
@@ -148,13 +152,13 @@ public final class CassandraWitness implements AutoCloseable {
         }
     }
 
-    /** Ends the work and waits for requests on their way. */
+    /** Stops the workload and waits for requests in flight. */
     public void stop() {
         stopped = true;
         try {
             worker.join();
             if (inFlight.tryAcquire(IN_FLIGHT, 30, TimeUnit.SECONDS)) {
-                // Whoever stops it once more has nothing to wait for.
+                // Release the permits so that a second call to stop() does not block.
                 inFlight.release(IN_FLIGHT);
             }
         } catch (InterruptedException e) {
@@ -162,14 +166,15 @@ public final class CassandraWitness implements AutoCloseable {
         }
     }
 
-    /** Stops, and reads every acknowledged row again through the current datacenter. */
+    /** Stops the workload and verifies every acknowledged row through the current datacenter. */
     public WitnessReport report() {
         return report(List.of());
     }
 
     /**
-     * Stops, and reads every acknowledged row again through the current datacenter, and once more from each named node's own
-     * copy, at {@code LOCAL_ONE}; that tells gaps that a quorum hides where each node holds every row.
+     * Stops the workload and verifies every acknowledged row, first through the current datacenter and then on each
+     * given node at {@code LOCAL_ONE}. If every node holds every row, the second pass reveals gaps that a quorum read
+     * hides.
      */
     public WitnessReport report(Collection<String> nodeAddresses) {
         if (!stopped) {

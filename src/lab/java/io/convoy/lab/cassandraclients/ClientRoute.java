@@ -10,25 +10,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a client of the lab reaches a cluster, as an application's configuration would say it.
+ * The settings with which a lab client connects to a Cassandra cluster.
  *
- * @param contactPoints addresses, on the standard port
- * @param key empty where connections are not encrypted
+ * @param contactPoints node addresses, which are contacted on the standard CQL port
+ * @param key the TLS key, or empty for unencrypted connections
  */
 public record ClientRoute(
         List<String> contactPoints, String localDatacenter, String user, String password, Optional<LabKey> key) {
 
-    /** A schema change waits until all nodes agree, which takes seconds. */
+    /** The timeout for schema changes, which wait several seconds until all nodes agree. */
     static final Duration SCHEMA_LIMIT = Duration.ofMinutes(2);
 
-    /** Longer than the servers' own limits, so that an error says what the cluster could not do. */
+    /**
+     * The timeout for ordinary requests. It exceeds the servers' own timeouts, so that the client receives the server's
+     * more specific error.
+     */
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
 
     public ClientRoute {
         contactPoints = List.copyOf(contactPoints);
     }
 
-    /** An unencrypted one. */
+    /** Creates settings for unencrypted connections. */
     public ClientRoute(List<String> contactPoints, String localDatacenter, String user, String password) {
         this(contactPoints, localDatacenter, user, password, Optional.empty());
     }
@@ -37,7 +40,7 @@ public record ClientRoute(
         return new ClientRoute(contactPoints, localDatacenter, user, password, Optional.of(shown));
     }
 
-    /** The same client through another datacenter. */
+    /** Returns a copy that connects through another datacenter. */
     public ClientRoute via(List<String> otherContactPoints, String otherDatacenter) {
         return new ClientRoute(otherContactPoints, otherDatacenter, user, password, key);
     }
@@ -61,7 +64,7 @@ public record ClientRoute(
                 .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, REQUEST_LIMIT)
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))
-                // Else closing takes two seconds.
+                // Without a zero quiet period, closing a session takes two seconds.
                 .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                 .withInt(DefaultDriverOption.NETTY_IO_SIZE, 2)
@@ -81,7 +84,7 @@ public record ClientRoute(
         return new InetSocketAddress(address, CassandraKind.NATIVE_PORT);
     }
 
-    /** Without the password. */
+    /** Describes the settings without the password. */
     @Override
     public String toString() {
         return user + " through " + localDatacenter + " " + contactPoints;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A superuser's session with one cluster, for what operators do there: replication of keyspaces, and roles. */
+/** A superuser's session with one Cassandra cluster, used to manage keyspace replication and roles. */
 public final class ClusterAdministrator implements AutoCloseable {
 
     private final CqlSession session;
@@ -16,12 +16,15 @@ public final class ClusterAdministrator implements AutoCloseable {
         this.session = session;
     }
 
-    /** Throws the driver's exception where the login fails. */
+    /** Opens a session, and throws the driver's exception if the login fails. */
     public static ClusterAdministrator login(ClientRoute route) {
         return new ClusterAdministrator(route.connect(ClientRoute.SCHEMA_LIMIT));
     }
 
-    /** Copies by datacenter, for each keyspace; of one that knows no datacenters, none. */
+    /**
+     * Returns each keyspace's replication factors by datacenter. A keyspace that does not use {@code
+     * NetworkTopologyStrategy} has an empty map.
+     */
     public Map<String, Map<String, Integer>> replication() {
         return session.execute("SELECT keyspace_name, replication FROM system_schema.keyspaces").all().stream()
                 .collect(Collectors.toMap(row -> row.getString("keyspace_name"), ClusterAdministrator::factors));
@@ -40,13 +43,13 @@ public final class ClusterAdministrator implements AutoCloseable {
         return factors;
     }
 
-    /** Replaces a keyspace's whole replication; returns when all nodes agree on it. */
+    /** Replaces a keyspace's entire replication and waits for schema agreement. */
     public void replicate(String keyspace, Map<String, Integer> factors) {
         session.execute("ALTER KEYSPACE \"" + keyspace + "\" WITH replication = "
                 + new KeyspaceLayout.NetworkTopology(keyspace, factors).replication());
     }
 
-    /** Makes a superuser of this login; a role that is there already gets its password. */
+    /** Creates a superuser for the given login. If the role already exists, only its password is set. */
     public void allowSuperuser(ClientRoute login) {
         session.execute(LabAccounts.role(login, true));
         session.execute("ALTER ROLE \"%s\" WITH PASSWORD = '%s'"

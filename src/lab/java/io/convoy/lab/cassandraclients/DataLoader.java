@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Fills keyspaces with data that does not compress, so that a migration has something to move. */
+/** Fills keyspaces with incompressible data, so that a migration has something to stream. */
 public final class DataLoader {
 
     private static final int IN_FLIGHT = 48;
@@ -31,7 +31,10 @@ public final class DataLoader {
         this.listener = listener;
     }
 
-    /** Makes the keyspaces, each with a table {@code data}, and fills them; the listener hears of each further percent. */
+    /**
+     * Creates the keyspaces, each with a table named {@code data}, and fills them. The listener is called after each
+     * further percent.
+     */
     public static void load(ClientRoute operator, LoadOrder order, Consumer<LoadProgress> listener) {
         DataLoader loader = new DataLoader(order, listener);
         try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {

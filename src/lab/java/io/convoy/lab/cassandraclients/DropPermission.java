@@ -2,19 +2,19 @@ package io.convoy.lab.cassandraclients;
 
 import java.util.Optional;
 
-/** Asked before a customer's job creates or drops a table, as a job asks Convoy for a permit. */
+/** Grants a lab job permission to create or drop a table, in the way that a real job asks Convoy for a permit. */
 @FunctionalInterface
 public interface DropPermission {
 
-    /** A lease when the drop is allowed now; the job closes it after the drop. */
+    /** Returns a permit if the schema change is allowed now. The job closes the permit after the change. */
     Optional<Lease> ask(String keyspace, String table);
 
-    /** Drops whenever it likes, as a job does that has never heard of Convoy. */
+    /** Returns a source that grants every request, which models a job that is not integrated with Convoy. */
     static DropPermission always() {
         return (keyspace, table) -> Optional.of(() -> {});
     }
 
-    /** The right to drop, given back when closed. */
+    /** The right to make one schema change, which is released by closing it. */
     @FunctionalInterface
     interface Lease {
 

@@ -4,13 +4,14 @@ import io.convoy.lab.files.StoredFile;
 import java.util.List;
 
 /**
- * What became of a customer's drops.
+ * The results of a {@link TableDropper}.
  *
- * @param done tables dropped
- * @param deferred times that permission was not given; the job tried again later
- * @param refused times that the server refused, by a guardrail or for want of a right
- * @param errors other failures, of any of its requests
- * @param messages the first few different ones, of refusals and of errors
+ * @param created the number of tables created
+ * @param done the number of tables dropped
+ * @param deferred how often a permit was denied, so that the job retried later
+ * @param refused how often the server refused a drop because of a guardrail or a missing permission
+ * @param errors the number of other failed requests
+ * @param messages the first few distinct messages of refusals and errors
  */
 public record DropReport(long created, long done, long deferred, long refused, long errors, List<String> messages) {
 
@@ -18,7 +19,7 @@ public record DropReport(long created, long done, long deferred, long refused, l
         messages = List.copyOf(messages);
     }
 
-    /** Every request that did not succeed. */
+    /** Returns the number of requests that were refused or failed. */
     public long failures() {
         return refused + errors;
     }
@@ -27,7 +28,7 @@ public record DropReport(long created, long done, long deferred, long refused, l
         return StoredFile.json(this);
     }
 
-    /** For people. */
+    /** Returns a human-readable summary. */
     public String text() {
         return "Table dropper: %d tables created, %d dropped, %d changes deferred, %d refused by the server, %d errors %s"
                 .formatted(created, done, deferred, refused, errors, messages);

@@ -7,17 +7,18 @@ import java.util.BitSet;
 import java.util.function.IntFunction;
 
 /**
- * How many acknowledged rows are gone. Where one bucket cannot be read in the time that a busy machine may need, nobody is
- * there to read the others either: they count as unreadable at once.
+ * The result of reading back all rows that were acknowledged to a witness. If one bucket cannot be read within the
+ * timeout, the cluster is assumed to be down and all remaining buckets count as unreadable without being tried.
  *
- * @param unreadable rows of buckets that could not be read at all
+ * @param lost the number of acknowledged rows that are missing
+ * @param unreadable the number of acknowledged rows in buckets that could not be read
  */
 record FinalReading(long lost, long unreadable) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final long BETWEEN_ATTEMPTS_MILLIS = 1_000;
 
-    /** Reads all buckets in which there should be something. */
+    /** Reads every bucket that contains an acknowledged row and counts the missing rows. */
     public static FinalReading of(BitSet acknowledged, IntFunction<BitSet> readBucket) {
         long lost = 0;
         long unreadable = 0;

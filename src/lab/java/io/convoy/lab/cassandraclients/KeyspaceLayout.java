@@ -4,15 +4,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A keyspace that the lab makes, with how often its data is kept in each datacenter. */
+/** The name and replication of a keyspace that the lab creates. */
 public sealed interface KeyspaceLayout {
 
     String name();
 
-    /** In {@code CREATE KEYSPACE}'s own words. */
+    /** Returns the replication map in the syntax of {@code CREATE KEYSPACE}. */
     String replication();
 
-    /** Copies of each row in the whole cluster. */
+    /** Returns the number of replicas of each row across all datacenters. */
     int copies();
 
     default String createStatement() {
@@ -23,7 +23,7 @@ public sealed interface KeyspaceLayout {
         return new NetworkTopology(name, Map.of(datacenter, replicationFactor));
     }
 
-    /** Replication factors by datacenter. */
+    /** A keyspace that uses {@code NetworkTopologyStrategy}, with a replication factor for each datacenter. */
     record NetworkTopology(String name, Map<String, Integer> replicationFactors) implements KeyspaceLayout {
 
         public NetworkTopology {
@@ -45,7 +45,7 @@ public sealed interface KeyspaceLayout {
         }
     }
 
-    /** One that knows no datacenters, as old clusters still have. */
+    /** A keyspace that uses {@code SimpleStrategy}, as many old clusters still do. */
     record Simple(String name, int replicationFactor) implements KeyspaceLayout {
 
         @Override

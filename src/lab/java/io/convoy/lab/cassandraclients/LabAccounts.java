@@ -15,13 +15,16 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** The roles of a lab's cluster: an operator who may do everything, and an application that may not. */
+/**
+ * The roles of a lab's Cassandra cluster: a superuser named {@code operator} and an unprivileged role named {@code
+ * application}.
+ */
 public final class LabAccounts {
 
     public static final String OPERATOR = "operator";
     public static final String APPLICATION = "application";
 
-    // A lab's servers listen on loopback only and hold nothing of value.
+    // A fixed password is acceptable, because lab servers listen only on loopback and hold no valuable data.
     private static final String PASSWORD = "laboratory";
     private static final String DEFAULT_SUPERUSER = "cassandra";
     private static final Duration READY_LIMIT = Duration.ofMinutes(4);
@@ -36,12 +39,12 @@ public final class LabAccounts {
         return new ClientRoute(contactPoints, localDatacenter, APPLICATION, PASSWORD);
     }
 
-    /** Makes both roles in a new cluster, and returns when every node of its only datacenter lets both in. */
+    /** Creates both roles in a new single-datacenter cluster, and waits until both can log in to every node. */
     public static void create(LabCluster cluster, String datacenter) {
         create(operator(cluster.addresses(), datacenter));
     }
 
-    /** The same, on the way that the operator will take. */
+    /** Creates both roles using the operator's connection settings, and waits until both can log in to every node. */
     public static void create(ClientRoute operator) {
         ClientRoute application = operator.as(APPLICATION, PASSWORD);
         makeFirst(operator, List.of(role(operator, true), role(application, false)));
@@ -49,7 +52,7 @@ public final class LabAccounts {
         awaitEveryNode(application);
     }
 
-    /** The same in a cluster of several datacenters with one node each. */
+    /** Creates both roles in a new cluster that has several datacenters of one node each. */
     public static void createInEach(Map<String, String> nodeByDatacenter) {
         ClientRoute first = application(
                 List.copyOf(nodeByDatacenter.values()),
@@ -65,13 +68,16 @@ public final class LabAccounts {
         });
     }
 
-    /** Makes one superuser in a new cluster of one datacenter, and returns when every node lets it in. */
+    /** Creates one superuser in a new single-datacenter cluster, and waits until it can log in to every node. */
     public static void createSuperuser(ClientRoute superuser) {
         makeFirst(superuser, List.of(role(superuser, true)));
         awaitEveryNode(superuser);
     }
 
-    /** Makes the application's role in a cluster that has its operator already, and returns when every node lets it in. */
+    /**
+     * Creates the application role in a cluster that already has the operator role, and waits until it can log in to
+     * every node.
+     */
     public static void createApplication(ClientRoute operator) {
         ClientRoute application = operator.as(APPLICATION, PASSWORD);
         try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
@@ -93,7 +99,7 @@ public final class LabAccounts {
         try (CqlSession session = firstLogin(route.as(DEFAULT_SUPERUSER, DEFAULT_SUPERUSER))) {
             session.execute("ALTER KEYSPACE system_auth WITH replication = "
                     + new KeyspaceLayout.NetworkTopology("system_auth", replicas).replication());
-            // A node that has not heard of it yet would keep what it is told on one replica only.
+            // A node that has not yet seen the new replication would write roles to only one replica.
             await("schema that all nodes agree on", session::checkSchemaAgreement);
             await("reading of all replicas of the roles", () -> readRolesEverywhere(session));
             roles.forEach(session::execute);
@@ -101,8 +107,8 @@ public final class LabAccounts {
     }
 
     /**
-     * The default role was written when system_auth had one replica, so a node may or may not find it, and let it do anything. A
-     * reading of all replicas writes to each what it lacks.
+     * Reads the roles at consistency level ALL, so that read repair copies them to every replica. The default role was
+     * written while {@code system_auth} had one replica, so some nodes would otherwise not find it.
      */
     private static boolean readRolesEverywhere(CqlSession session) {
         try {
@@ -110,12 +116,14 @@ public final class LabAccounts {
                     .setConsistencyLevel(DefaultConsistencyLevel.ALL));
             return true;
         } catch (DriverException e) {
-            // The next one is asked of another node.
+            // The next attempt uses another coordinator.
             return false;
         }
     }
 
-    /** The driver keeps trying to log in to each node of its datacenter. */
+    /**
+     * Waits until the driver, which keeps reconnecting by itself, has logged in to every node of its local datacenter.
+     */
     private static void awaitEveryNode(ClientRoute route) {
         try (CqlSession session = route.connect(ClientRoute.SCHEMA_LIMIT)) {
             await("login to every node", () -> session.getMetadata().getNodes().values().stream()
@@ -135,7 +143,10 @@ public final class LabAccounts {
                 .formatted(login.user(), login.password().replace("'", "''"), superuser);
     }
 
-    /** Cassandra makes its default role some time after a new cluster is up. */
+    /**
+     * Retries the login until it succeeds, because Cassandra creates its default role some time after a new cluster
+     * starts.
+     */
     private static CqlSession firstLogin(ClientRoute route) {
         long deadline = System.nanoTime() + READY_LIMIT.toNanos();
         while (true) {

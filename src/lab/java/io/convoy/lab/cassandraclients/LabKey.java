@@ -13,13 +13,16 @@ import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.ssl.SSLContexts;
 
-/** One self-signed key that all nodes and clients of a cluster show and believe. */
+/** A self-signed key that all nodes and clients of a lab cluster both present and trust. */
 public record LabKey(Path store) {
 
-    /** A lab's servers listen on loopback only and hold nothing of value. */
+    /**
+     * The key store's password. A fixed one is acceptable, because lab servers listen only on loopback and hold no
+     * valuable data.
+     */
     public static final String PASSWORD = "laboratory-key";
 
-    /** Writes a new one, made by the JDK's keytool. */
+    /** Generates a new key for the given addresses with the JDK's keytool, replacing any existing file. */
     public void make(List<String> addresses) {
         try {
             Files.createDirectories(store.getParent());
@@ -49,7 +52,7 @@ public record LabKey(Path store) {
         }
     }
 
-    /** Keys of {@code cassandra.yaml} for mutual TLS, with clients and between nodes. */
+    /** Returns the {@code cassandra.yaml} settings that enable mutual TLS for clients and between nodes. */
     public Map<String, String> nodeSettings() {
         String stores =
                 "keystore: '%1$s', keystore_password: %2$s, truststore: '%1$s', truststore_password: %2$s, require_client_auth: true}"
@@ -61,7 +64,7 @@ public record LabKey(Path store) {
                 "{internode_encryption: all, " + stores);
     }
 
-    /** The variables that a machine of the cluster has for the references in its order. */
+    /** Returns the values of the {@code env:} secret references that appear in a node's order. */
     public Map<String, String> nodeSecrets() {
         Map<String, String> secrets = new TreeMap<>();
         for (String side : List.of("CLIENT", "SERVER")) {

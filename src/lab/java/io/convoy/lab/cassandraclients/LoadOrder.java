@@ -4,9 +4,9 @@ import io.convoy.base.ByteSize;
 import java.util.List;
 
 /**
- * What a {@link DataLoader} shall make.
+ * Specifies the data that a {@link DataLoader} creates.
  *
- * @param total over all keyspaces, replicas included
+ * @param totalSize the size of all keyspaces together, including replicas
  */
 public record LoadOrder(List<KeyspaceLayout> keyspaces, ByteSize total) {
 
@@ -19,7 +19,10 @@ public record LoadOrder(List<KeyspaceLayout> keyspaces, ByteSize total) {
         }
     }
 
-    /** Keyspaces {@code <prefix>_1 …} with three copies in one datacenter. */
+    /**
+     * Specifies keyspaces named {@code <prefix>_1}, {@code <prefix>_2} and so on, each with three replicas in one
+     * datacenter.
+     */
     public static LoadOrder of(String prefix, int keyspaces, String datacenter, ByteSize total) {
         return new LoadOrder(
                 java.util.stream.IntStream.rangeClosed(1, keyspaces)

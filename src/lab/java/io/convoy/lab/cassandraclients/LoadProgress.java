@@ -2,7 +2,7 @@ package io.convoy.lab.cassandraclients;
 
 import io.convoy.base.ByteSize;
 
-/** How far a {@link DataLoader} is, in rows of all keyspaces; {@code written} includes replicas. */
+/** The progress of a {@link DataLoader}. The row counts cover all keyspaces, and {@code written} includes replicas. */
 public record LoadProgress(String keyspace, long rows, long rowsInAll, ByteSize written) {
 
     public int percent() {

@@ -4,8 +4,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import java.util.function.Function;
 
 /**
- * A client that can be sent to another datacenter while it works. What is made of a session (prepared statements) changes
- * with the session, between two requests.
+ * A Cassandra client that can switch to another datacenter while it is in use. State derived from the session, such as
+ * prepared statements, is replaced together with the session between two requests.
  */
 final class SwitchableClient<T> implements AutoCloseable {
 
@@ -19,12 +19,12 @@ final class SwitchableClient<T> implements AutoCloseable {
         this.prepared = prepare.apply(session);
     }
 
-    /** Uses what was prepared; no cutover happens meanwhile. */
+    /** Applies a request to the current session's prepared state. No cutover can happen during the call. */
     synchronized <R> R use(Function<T, R> request) {
         return request.apply(prepared);
     }
 
-    /** Sends requests the new way from now on; those on their way end on the old session. */
+    /** Sends further requests through a new session. Requests in flight complete on the old session. */
     void cutOver(ClientRoute route) {
         CqlSession next = route.connect();
         T preparedNext = prepare.apply(next);

@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * A customer's nightly job in small: it makes a table {@code scratch_<n>}, fills some rows and drops it a little later, over
- * and over, as an ordinary role. It asks for permission before it creates or drops a table, because both write rights.
+ * Simulates a nightly batch job. With an unprivileged role, it repeatedly creates a table {@code scratch_<n>}, inserts
+ * some rows and drops the table. It requests a permit before each create and drop, because both write to the permission
+ * tables.
  */
 public final class TableDropper implements AutoCloseable {
 
@@ -51,7 +52,7 @@ public final class TableDropper implements AutoCloseable {
         worker.setDaemon(true);
     }
 
-    /** Makes the job's keyspace and lets the application role make and drop its own tables there. */
+    /** Creates the job's keyspace and lets the application role create and drop its own tables there. */
     public static void createSchema(ClientRoute operator, KeyspaceLayout keyspace) {
         try (CqlSession session = operator.connect(ClientRoute.SCHEMA_LIMIT)) {
             session.execute(keyspace.createStatement());
@@ -60,7 +61,7 @@ public final class TableDropper implements AutoCloseable {
         }
     }
 
-    /** Begins its work in the keyspace {@link #KEYSPACE}, with a pause after each table. */
+    /** Starts the job in the keyspace {@link #KEYSPACE}, pausing after each table. */
     public static TableDropper start(ClientRoute route, DropPermission permission, Duration pause) {
         TableDropper dropper = new TableDropper(route, permission, pause);
         dropper.worker.start();
@@ -109,8 +110,8 @@ public final class TableDropper implements AutoCloseable {
         if (tables.size() >= TABLES_AT_ONCE) {
             return;
         }
-        // A name of its own for every try: whoever creates a table gets the right to drop it in a second write, and
-        // where that one fails, the table is there, and trying again would neither create nor grant anything.
+        // Every attempt uses a new name. Cassandra grants the creator the right to drop a table in a second write. If
+        // that write fails, the table exists, and a retry with the same name would neither create nor grant anything.
         String table = "scratch_" + tried++;
         if (!runIfPermitted(
                 table,
@@ -128,7 +129,10 @@ public final class TableDropper implements AutoCloseable {
         }
     }
 
-    /** A node that learns of the table later refuses its rows. The driver asks only one, which may not have heard of it either. */
+    /**
+     * Waits until all local nodes have the same schema, because a node that does not know a table yet rejects its rows.
+     * The driver's own check asks only one node, which may be out of date too.
+     */
     private void awaitAgreement() {
         Pause.until(LONGEST_AGREEMENT, () -> client.use(TableDropper::agree));
     }
@@ -189,7 +193,7 @@ public final class TableDropper implements AutoCloseable {
         client.use(session -> session.execute(patient));
     }
 
-    /** Stops after the request that is on its way. */
+    /** Stops the job after the request in flight. */
     public void stop() {
         stop.countDown();
         try {

@@ -16,10 +16,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The witness's table, and its requests on one session. All of them may be repeated without harm. */
+/**
+ * The table and the prepared statements of a {@link CassandraWitness} for one session. All statements are idempotent.
+ */
 final class WitnessStatements {
 
-    /** Few, so that a partition is written to for a moment only, and can be compared afterwards. */
+    /**
+     * The number of rows in a partition. It is small, so that writes to a partition end quickly and its replicas can
+     * then be compared.
+     */
     public static final int ROWS_IN_BUCKET = 50;
 
     private final CqlSession session;
@@ -35,7 +40,9 @@ final class WitnessStatements {
         this.readBucket = session.prepare("SELECT number, payload FROM " + table + " WHERE bucket = ?");
     }
 
-    /** Makes the keyspace and the table, by a role that may, and lets the application use them. */
+    /**
+     * Creates the keyspace and the table through a privileged session, and grants the application role access to them.
+     */
     static void createSchema(CqlSession operator, KeyspaceLayout keyspace) {
         operator.execute(keyspace.createStatement());
         operator.execute("CREATE TABLE IF NOT EXISTS " + keyspace.name()
@@ -51,7 +58,7 @@ final class WitnessStatements {
         return send(insert.bind(number / ROWS_IN_BUCKET, number, payload(number)));
     }
 
-    /** Completes with true when the row is there as it was written. */
+    /** Reads a row and completes with true if it exists with the expected payload. */
     CompletionStage<Boolean> read(int number) {
         return send(readOne.bind(number / ROWS_IN_BUCKET, number))
                 .thenApply(result -> isPayloadOf(number, result.one()));
@@ -66,12 +73,15 @@ final class WitnessStatements {
                 statement.setConsistencyLevel(ConsistencyLevel.LOCAL_QUORUM).setIdempotent(true));
     }
 
-    /** The numbers of a bucket that are there as written, by the word of a quorum of the datacenter. */
+    /** Returns the numbers of a bucket's rows that are intact when read at {@code LOCAL_QUORUM}. */
     BitSet present(int bucket) {
         return present(bucketStatement(bucket, ConsistencyLevel.LOCAL_QUORUM));
     }
 
-    /** The same by the word of one node, which answers from its own copy where it is a replica and ranks itself first. */
+    /**
+     * Returns the numbers of a bucket's rows that are intact on one node. The node answers from its own data only if it
+     * is a replica and ranks itself first.
+     */
     private BitSet presentOn(Node node, int bucket) {
         return present(bucketStatement(bucket, ConsistencyLevel.LOCAL_ONE).setNode(node));
     }
@@ -89,7 +99,7 @@ final class WitnessStatements {
         return numbers;
     }
 
-    /** How many acknowledged rows each named node lacks; nodes that the driver does not know are left out. */
+    /** Counts the acknowledged rows that each given node lacks. Nodes that the driver does not know are omitted. */
     Map<String, Long> missingByNode(BitSet acknowledged, Collection<String> addresses) {
         Map<String, Long> missing = new TreeMap<>();
         for (Node node : session.getMetadata().getNodes().values()) {

@@ -1,6 +1,6 @@
 /**
- * Customers of a Cassandra cluster in small: they write, read, load and drop. Its doors are {@link CassandraWitness}
- * and {@link ClientRoute}.
+ * Small Cassandra client workloads that write, read, load data and drop tables. The entry points are {@link
+ * CassandraWitness} and {@link CqlClientConfig}.
  */
 @NullMarked
 package io.convoy.lab.cassandraclients;

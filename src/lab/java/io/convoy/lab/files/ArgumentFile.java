@@ -3,7 +3,10 @@ package io.convoy.lab.files;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The text of a file that {@code java @file} reads: a class path would make the command line too long. */
+/**
+ * Formats an argument file for the Java launcher. The lab needs one because a server's class path is too long for a
+ * command line.
+ */
 public final class ArgumentFile {
 
     private ArgumentFile() {}

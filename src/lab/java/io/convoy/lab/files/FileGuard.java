@@ -12,17 +12,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Exclusive right to one file or directory, among threads and among processes. The operating system gives it back when its
- * holder dies. The lock itself lives in a hidden file beside, so that the guarded thing may be deleted.
+ * Locks a file or directory exclusively, across both threads and processes. The operating system releases the lock if
+ * its holder dies. The lock is held on a hidden sibling file, so that the locked path itself can be deleted.
  */
 public final class FileGuard {
 
-    // The operating system's lock belongs to the process, so threads need one of their own.
+    // An operating system lock belongs to the whole process, so threads need a separate lock.
     private static final ConcurrentMap<Path, ReentrantLock> AMONG_THREADS = new ConcurrentHashMap<>();
 
     private FileGuard() {}
 
-    /** Waits until the right is free, then works; the work must not ask for the same right. */
+    /** Waits for the lock and runs the action while holding it. The lock is not reentrant. */
     public static <T> T holding(Path guarded, Supplier<T> work) {
         Path file = guarded.toAbsolutePath().normalize();
         ReentrantLock lock = AMONG_THREADS.computeIfAbsent(file, unused -> new ReentrantLock());

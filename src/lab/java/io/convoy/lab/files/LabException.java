@@ -1,6 +1,9 @@
 package io.convoy.lab.files;
 
-/** A lab could not do what was asked: a port is taken, a server died while starting, a jar is missing. */
+/**
+ * Thrown when a lab operation fails, for example because a port is in use, a server died during startup or a jar is
+ * missing.
+ */
 public final class LabException extends RuntimeException {
 
     public LabException(String message) {

@@ -7,15 +7,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to run a node's server. It is written before the process exists, so that a process whose starter died at once
- * is still found.
+ * One attempt to start a node's server. It is stored before the process exists, so that the process can be found even
+ * if its launcher dies immediately.
  *
- * @param id random; names the file into which the new process writes its own id
- * @param mark stands on the process's command line
- * @param attempt counts launches since the node last was ready
- * @param ready the server was seen ready after this launch
- * @param stopAsked its end is wanted: a dead process is then no failure
- * @param process absent until its id is known
+ * @param id a random id, which names the file into which the new process writes its pid
+ * @param mark a unique marker on the process's command line
+ * @param attempt the number of launches since the node was last ready
+ * @param ready whether the server became ready after this launch
+ * @param stopAsked whether a stop was requested, in which case a dead process is not a failure
+ * @param process the server process, or null until its pid is known
  */
 public record Launch(
         String id,
@@ -47,7 +47,10 @@ public record Launch(
         return new Launch(id, mark, attempt, ready, true, process);
     }
 
-    /** A launch that ended before its server was ready, though nobody asked for it. */
+    /**
+     * Returns whether the server never became ready and no stop was requested. Call this once the process is known to
+     * be dead.
+     */
     @JsonIgnore
     public boolean diedYoung() {
         return !ready && !stopAsked;

@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** What a node's directory remembers of its last launch, completed by what the launched process says itself. */
+/**
+ * Stores a node's last launch in the node's directory, and completes it with the pid that the launched process writes
+ * itself.
+ */
 public final class LaunchRecord {
 
     private static final String VOID = "void";
@@ -18,7 +21,7 @@ public final class LaunchRecord {
         this.directory = directory;
     }
 
-    /** The node's last launch, with its process if that is known by now. */
+    /** Returns the node's last launch, including its process if the pid is known by now. */
     public Optional<Launch> last() {
         return StoredFile.read(directory.launch(), Launch.class).map(this::withProcess);
     }
@@ -31,12 +34,12 @@ public final class LaunchRecord {
         last().filter(launch -> !launch.ready()).map(Launch::seenReady).ifPresent(this::write);
     }
 
-    /** From now on a dead process is what was wanted. */
+    /** Records that a stop was requested, so that a dead process no longer counts as a failure. */
     public void noteStopAsked() {
         last().filter(launch -> !launch.stopAsked()).map(Launch::toBeStopped).ifPresent(this::write);
     }
 
-    /** Completes a launch whose starter died before it could write the process down. */
+    /** Adds the process to a launch whose launcher died before it could store the pid. */
     public Launch withProcess(Launch launch) {
         if (launch.process() != null) {
             return launch;
@@ -51,9 +54,9 @@ public final class LaunchRecord {
     }
 
     /**
-     * Makes sure that no process of this launch can appear any more, by writing where such a process would write its id.
+     * Prevents a process of this launch from starting later, by creating the pid file that the process would create.
      *
-     * @return false when such a process was quicker, and lives
+     * @return false if such a process has already started and is alive
      */
     public boolean settle(Launch launch) {
         if (launch.process() != null) {

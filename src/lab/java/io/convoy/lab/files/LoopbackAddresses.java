@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Gives out addresses {@code 127.k.d.n}: {@code k} for the cluster, {@code d} for its datacenter, {@code n} for the node. */
+/**
+ * Assigns loopback addresses of the form {@code 127.k.d.n}, where {@code k} identifies the cluster, {@code d} the
+ * datacenter and {@code n} the node.
+ */
 public final class LoopbackAddresses {
 
     private static final int FIRST_CLUSTER = 20;
@@ -27,12 +30,14 @@ public final class LoopbackAddresses {
 
     private final List<NodeDescription> known;
 
-    /** The nodes that the lab knows, whatever their cluster. */
+    /**
+     * Creates an allocator that avoids the addresses of the given nodes, which may belong to any cluster of the lab.
+     */
     public LoopbackAddresses(Collection<NodeDescription> known) {
         this.known = List.copyOf(known);
     }
 
-    /** The first free address beside the nodes of the same datacenter; the same question has the same answer. */
+    /** Returns the first free address in the datacenter's address block. The result is deterministic. */
     public String assign(String cluster, String datacenter, Collection<String> contacts) {
         List<String> seeds =
                 contacts.stream().filter(LOOPBACK.asMatchPredicate()).toList();
@@ -94,7 +99,7 @@ public final class LoopbackAddresses {
         }
     }
 
-    /** Fails with the address and the port that somebody else uses. */
+    /** Throws an exception that names the address and port if another process uses one of the ports. */
     public static void requireFree(String node, String address, List<Integer> ports) {
         for (int port : ports) {
             if (!isFree(address, port)) {
@@ -105,7 +110,7 @@ public final class LoopbackAddresses {
         }
     }
 
-    /** Whether somebody listens there. */
+    /** Returns whether the endpoint accepts TCP connections. */
     public static boolean answers(Endpoint endpoint) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_LIMIT_MILLIS);
@@ -115,7 +120,7 @@ public final class LoopbackAddresses {
         }
     }
 
-    /** That nobody listens there yet, for people; empty once somebody does. */
+    /** Returns a status message while the endpoint does not accept connections, and empty once it does. */
     public static Optional<String> unanswered(Endpoint endpoint) {
         return answers(endpoint)
                 ? Optional.empty()
@@ -132,7 +137,7 @@ public final class LoopbackAddresses {
         }
     }
 
-    /** An address for a node that no cluster needs to know. */
+    /** Returns an address on which all given ports are free, for a server that belongs to no lab cluster. */
     public static String anyFree(List<Integer> ports) {
         return IntStream.rangeClosed(1, LAST)
                 .mapToObj(n -> "127.254.254." + n)

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a node is, as its directory remembers it.
+ * The identity and configuration of a lab node, as stored in its directory.
  *
- * @param software as its order says it
- * @param settings the software's own configuration keys, and Java properties where the key starts with {@code -D}; of
- *     Cassandra {@code seeds} too, of Kafka {@code cluster.id} and {@code initial.controllers}
+ * @param software the software name from the node's order
+ * @param settings the software's configuration keys, plus Java system properties for keys that start with {@code -D}.
+ *     Cassandra also accepts {@code seeds}, and Kafka accepts {@code cluster.id} and {@code initial.controllers}.
  */
 public record NodeDescription(
         String cluster,
@@ -25,12 +25,12 @@ public record NodeDescription(
         Map<String, String> settings) {
 
     public NodeDescription {
-        // Labs of earlier builds did not say it.
+        // Files written by earlier builds have no software field.
         software = Objects.requireNonNullElse(software, "cassandra");
         settings = java.util.Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** A Cassandra node. */
+    /** Describes a Cassandra node. */
     public NodeDescription(
             String cluster,
             String node,
@@ -42,7 +42,7 @@ public record NodeDescription(
         this(cluster, node, datacenter, rack, address, "cassandra", version, settings);
     }
 
-    /** An order for this node with these settings. */
+    /** Returns a provisioning order for this node with the given settings. */
     public NodeOrder toOrder(Map<String, String> ordered) {
         return new NodeOrder(
                 new ClusterName(cluster),

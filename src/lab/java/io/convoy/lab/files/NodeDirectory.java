@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Everything that one node of a lab has on disk. */
+/** The directory that holds all files of one lab node. */
 public record NodeDirectory(Path path) {
 
     private static final int TAIL_LINES = 12;
@@ -37,17 +37,17 @@ public record NodeDirectory(Path path) {
         return logs().resolve("output.log");
     }
 
-    /** What the node is: a {@link NodeDescription}. */
+    /** Returns the path of the file that stores the node's {@link NodeDescription}. */
     public Path description() {
         return path.resolve("node.json");
     }
 
-    /** How it was last launched: a {@link Launch}. */
+    /** Returns the path of the file that stores the node's last {@link ServerLaunch}. */
     public Path launch() {
         return path.resolve("process.json");
     }
 
-    /** Into which the process of a launch writes its own id. */
+    /** Returns the path of the file into which a launched process writes its own pid. */
     public Path processIdOf(Launch launch) {
         return path.resolve("launches").resolve(launch.id() + ".pid");
     }
@@ -70,7 +70,7 @@ public record NodeDirectory(Path path) {
         StoredFile.deleteTree(path);
     }
 
-    /** The last lines that the server said, for a person who asks why it does not run. */
+    /** Returns the last lines of the server's log, for messages that explain why it is not running. */
     public String lastWords() {
         return Stream.of(logs().resolve("system.log"), output())
                 .map(NodeDirectory::tail)
@@ -79,7 +79,7 @@ public record NodeDirectory(Path path) {
                 .orElse("It said nothing");
     }
 
-    /** The last lines of a file. */
+    /** Returns the last lines of a log file, or an empty string if the file does not exist. */
     public static String tail(Path log) {
         List<String> lines =
                 StoredFile.read(log).map(text -> text.lines().toList()).orElse(List.of());

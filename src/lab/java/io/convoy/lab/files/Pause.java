@@ -3,7 +3,7 @@ package io.convoy.lab.files;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for other processes, which is what a lab does; the rest of Convoy waits for triggers instead. */
+/** Blocking waits for the lab's child processes. The rest of Convoy schedules triggers instead of blocking. */
 public final class Pause {
 
     private static final long LOOK_AGAIN_MILLIS = 200;
@@ -18,7 +18,7 @@ public final class Pause {
         }
     }
 
-    /** False when the condition does not come true within the limit. */
+    /** Polls until the condition is true, and returns false if the timeout expires first. */
     public static boolean until(Duration limit, BooleanSupplier condition) {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A process as a file remembers it: its id alone would soon mean another process.
+ * Identifies a process by pid and start time, because the operating system reuses pids.
  *
- * @param startedAtMillis since the epoch, as the operating system tells it
+ * @param startedAtMillis the start time that the operating system reports, in epoch milliseconds
  */
 public record RecordedProcess(long pid, long startedAtMillis) {
 
@@ -31,7 +31,7 @@ public record RecordedProcess(long pid, long startedAtMillis) {
         return find().isPresent();
     }
 
-    /** The very process, if it still runs. */
+    /** Returns a handle to this process if it is still running. */
     public Optional<ProcessHandle> find() {
         return living(pid).filter(this::isTheSame);
     }
@@ -40,7 +40,7 @@ public record RecordedProcess(long pid, long startedAtMillis) {
         return Math.abs(of(process).startedAtMillis() - startedAtMillis) <= TOLERANCE_MILLIS;
     }
 
-    /** A process that runs, or is frozen; a dead one that its parent has not collected yet does not count. */
+    /** Returns the process with the given pid if it is running or suspended. A zombie process does not count. */
     static Optional<ProcessHandle> living(long pid) {
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> !isUncollected(pid));
     }
@@ -50,7 +50,7 @@ public record RecordedProcess(long pid, long startedAtMillis) {
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
             String status = Files.readString(process.resolve("stat"));
             char state = status.charAt(status.lastIndexOf(')') + 2);
-            // The first thread may be gone while others still hold the process's ports.
+            // The main thread may have exited while other threads still hold the process's ports.
             return (state == 'Z' || state == 'X') && threads.count() <= 1;
         } catch (IOException | UncheckedIOException e) {
             return false;

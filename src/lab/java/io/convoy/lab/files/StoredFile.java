@@ -17,7 +17,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Files by which processes that know nothing of each other share a lab: always whole, never half written. */
+/**
+ * Reads and writes the files through which independent processes share a lab. Writes are atomic, so a reader never sees
+ * a partial file.
+ */
 public final class StoredFile {
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -39,7 +42,7 @@ public final class StoredFile {
         replace(file, json(value));
     }
 
-    /** Replaces a file's text in one move. */
+    /** Replaces a file's content by writing a temporary file and renaming it. */
     public static void replace(Path file, String text) {
         try {
             Files.createDirectories(file.resolveSibling("."));
@@ -70,7 +73,7 @@ public final class StoredFile {
         }
     }
 
-    /** Deletes a directory with all that is in it; nothing to do where there is none. */
+    /** Deletes a directory recursively, if it exists. */
     public static void deleteTree(Path directory) {
         if (!Files.exists(directory)) {
             return;

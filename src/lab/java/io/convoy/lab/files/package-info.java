@@ -1,6 +1,6 @@
 /**
- * What processes that know nothing of each other share on disk: files, locks, descriptions of nodes. Its door is
- * {@link NodeDirectory}.
+ * The on-disk state that independent processes of a lab share: files, locks and node descriptions. The entry point is
+ * {@link LabNodeDirectory}.
  */
 @NullMarked
 package io.convoy.lab.files;

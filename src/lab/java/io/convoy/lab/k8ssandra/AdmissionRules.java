@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the operators' webhooks refuse, given an admission request of Kubernetes. */
+/**
+ * The validation rules of the simulated operators' webhooks. Each rule takes a Kubernetes admission request and returns
+ * the reason for rejecting it, if any.
+ */
 final class AdmissionRules {
 
     private static final List<String> FIXED_IN_A_DATACENTER =

@@ -2,5 +2,5 @@ package io.convoy.lab.k8ssandra;
 
 import io.convoy.provision.NodeOrder;
 
-/** One pod of a datacenter, and the node of the lab that runs for it. */
+/** One pod of a simulated datacenter, with the order for the lab node that backs it. */
 record CassandraPod(String name, String rack, NodeOrder order) {}

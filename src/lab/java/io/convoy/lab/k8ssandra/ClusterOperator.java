@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Does what k8ssandra-operator does for a K8ssandraCluster: one datacenter after the other, each with all that follows from it. */
+/**
+ * Simulates how k8ssandra-operator reconciles a K8ssandraCluster. It completes one datacenter, including replication
+ * and rebuild, before it starts the next.
+ */
 final class ClusterOperator {
 
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
@@ -35,7 +38,7 @@ final class ClusterOperator {
         this.decommission = new DatacenterDecommission(api, rings);
     }
 
-    /** Brings the cluster one step nearer to what its resource asks for. */
+    /** Moves the cluster one step towards the state that its resource specifies. */
     void reconcile(KubernetesObject cluster) {
         if (cluster.isEnding()) {
             end(cluster);
@@ -54,7 +57,7 @@ final class ClusterOperator {
         Status.write(api, ResourceKind.K8SSANDRA_CLUSTER, cluster, status);
     }
 
-    /** Deletes its datacenters as they are: nobody decommissions their nodes. */
+    /** Deletes the cluster's datacenters without decommissioning their nodes, and then removes the finalizer. */
     private void end(KubernetesObject cluster) {
         List<KubernetesObject> left = datacenters(cluster);
         for (KubernetesObject datacenter : left) {
@@ -80,7 +83,10 @@ final class ClusterOperator {
                 .toList();
     }
 
-    /** A secret that is there is used as it is; one that the resource names is never made. */
+    /**
+     * Creates the default superuser secret unless it exists. A secret that the resource names explicitly is never
+     * created.
+     */
     private void makeSuperuser(KubernetesObject cluster) {
         String name = DatacenterManifest.superuserSecret(cluster);
         if (api.get(ResourceKind.SECRET.at(cluster.namespace(), name)).isPresent()) {
@@ -134,7 +140,7 @@ final class ClusterOperator {
             initialised.putAll(ready);
             replicateSystem(cluster, initialised);
             if (cluster.spec().has("reaper")) {
-                // No Reaper is started here.
+                // The lab only reports this status and does not start Reaper.
                 entry.putObject("reaper").put("progress", "Running");
             }
             if (!rebuild.isDone(cluster, manifest, ready)) {
@@ -143,7 +149,10 @@ final class ClusterOperator {
         }
     }
 
-    /** Sizes of the datacenters that were up before, by Cassandra's names for them: they count in whatever order they are looked at. */
+    /**
+     * Returns the sizes of the datacenters that have been up before, by Cassandra name. They count towards system
+     * replication regardless of the order of reconciliation.
+     */
     private static Map<String, Integer> initialised(Collection<KubernetesObject> datacenters) {
         Map<String, Integer> sizes = new TreeMap<>();
         datacenters.stream()
@@ -162,7 +171,7 @@ final class ClusterOperator {
         return List.copyOf(unnamed.values());
     }
 
-    /** Makes the datacenter, and changes it when its part of the cluster's resource has changed. */
+    /** Creates the CassandraDatacenter, or updates it if its section of the cluster resource has changed. */
     private KubernetesObject keep(
             DatacenterManifest manifest, boolean first, List<String> seeds, @Nullable KubernetesObject known) {
         ObjectNode wanted = manifest.object(first, seeds);
@@ -176,7 +185,10 @@ final class ClusterOperator {
                 wanted));
     }
 
-    /** The other datacenters' nodes, and the additional seeds that are addresses: host names are dropped without a word. */
+    /**
+     * Returns one node of each other datacenter, plus the additional seeds that are IP addresses. Host names are
+     * dropped silently.
+     */
     private static List<String> seeds(
             KubernetesObject cluster, Map<String, KubernetesObject> known, DatacenterManifest manifest) {
         List<String> seeds = new ArrayList<>();
@@ -187,7 +199,8 @@ final class ClusterOperator {
         });
         KubernetesObject own = known.get(manifest.name());
         if (own != null) {
-            // They matter when a node starts: a cluster that grows does not restart those that it has.
+            // Seeds matter only at startup, so an existing datacenter keeps its seeds and is not restarted when the
+            // cluster grows.
             List<String> kept = new ArrayList<>();
             own.spec().path("additionalSeeds").forEach(seed -> kept.add(seed.asText()));
             return kept;

@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The conditions in a status, each with when it last became true or false. */
+/** The conditions in the status of a Kubernetes object, each with the time of its last transition. */
 final class Conditions {
 
     private final Map<String, JsonNode> byType = new LinkedHashMap<>();

@@ -9,7 +9,10 @@ import io.convoy.lab.kubernetes.ResourceKind;
 import java.util.Collection;
 import java.util.Map;
 
-/** How k8ssandra-operator removes a datacenter that its cluster no longer names: never while a keyspace of users has replicas there. */
+/**
+ * Simulates how k8ssandra-operator decommissions a datacenter that was removed from its K8ssandraCluster. It refuses
+ * while a user keyspace has replicas there.
+ */
 final class DatacenterDecommission {
 
     private static final String PROGRESS = "decommissionProgress";
@@ -23,10 +26,11 @@ final class DatacenterDecommission {
     }
 
     /**
-     * Does the next piece for one of them; false where none is left.
+     * Performs the next decommission step for the first removed datacenter.
      *
-     * @param unnamed datacenters that are there and not in the cluster's specification
-     * @param shown what the cluster's status says of its datacenters
+     * @param removedDatacenters the datacenters that exist but are no longer in the cluster's spec
+     * @param datacenterStatuses the datacenter section of the cluster's status, which this method updates
+     * @return false if no datacenter is left to decommission
      */
     boolean isUnderway(KubernetesObject cluster, Collection<KubernetesObject> unnamed, ObjectNode shown) {
         for (KubernetesObject datacenter : unnamed) {

@@ -9,8 +9,8 @@ import io.convoy.lab.kubernetes.KubernetesObject;
 import java.util.List;
 
 /**
- * The CassandraDatacenter that k8ssandra-operator makes of one datacenter in a K8ssandraCluster: what the datacenter says, else what the
- * cluster says for all.
+ * Builds the CassandraDatacenter that k8ssandra-operator derives from one datacenter of a K8ssandraCluster. The
+ * datacenter's own fields override the cluster-wide ones.
  */
 final class DatacenterManifest {
 
@@ -43,7 +43,7 @@ final class DatacenterManifest {
         return template.at("/metadata/namespace").asText(cluster.namespace());
     }
 
-    /** As Cassandra is to know it. */
+    /** Returns the datacenter's name in Cassandra, which may differ from the resource name. */
     String cassandraName() {
         return chosen("datacenterName").asText(name());
     }
@@ -64,9 +64,10 @@ final class DatacenterManifest {
     }
 
     /**
-     * The whole object.
+     * Builds the complete CassandraDatacenter resource.
      *
-     * @param first the operator makes the superuser in the first datacenter only
+     * @param isFirst whether this is the cluster's first datacenter, the only one in which the operator creates the
+     *     superuser
      */
     ObjectNode object(boolean first, List<String> seeds) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Does what cass-operator does for a CassandraDatacenter that is to exist: nodes, pods, the superuser, the status. */
+/**
+ * Simulates how cass-operator reconciles a CassandraDatacenter that is not being deleted: its nodes, pods, superuser
+ * and status.
+ */
 final class DatacenterOperator {
 
     private static final String SUPERUSER_DONE = "superUserUpserted";
@@ -41,7 +44,7 @@ final class DatacenterOperator {
         this.management = management;
     }
 
-    /** Brings the datacenter one step nearer to what its resource asks for. */
+    /** Moves the datacenter one step towards the state that its resource specifies. */
     void reconcile(KubernetesObject resource) {
         DatacenterWish wish = new DatacenterWish(cluster.context(), resource);
         Finalizers.add(cluster.api(), ResourceKind.CASSANDRA_DATACENTER, resource, Names.DATACENTER_FINALIZER);
@@ -58,7 +61,7 @@ final class DatacenterOperator {
         Status.write(cluster.api(), ResourceKind.CASSANDRA_DATACENTER, resource, status);
     }
 
-    /** Those that the resource names, and the datacenter's own first node. */
+    /** Returns the resource's additional seeds plus the datacenter's own first node. */
     private List<String> seeds(DatacenterWish wish) {
         List<String> seeds = new ArrayList<>(wish.additionalSeeds());
         CassandraPod first = wish.pods(seeds).get(0);
@@ -73,7 +76,10 @@ final class DatacenterOperator {
         return lab.directory().node(wish.ring().value(), pod.order().node());
     }
 
-    /** The address once the node serves; until then, and where it fails, empty. */
+    /**
+     * Starts the pod's node and returns its address once it serves clients. The result is an empty string while the
+     * node starts, or if it failed.
+     */
     private String start(DatacenterWish wish, CassandraPod pod) {
         Optional<String> served = node(wish, pod)
                 .filter(LabNode::isRunning)
@@ -99,7 +105,10 @@ final class DatacenterOperator {
         return "";
     }
 
-    /** Makes the superuser that the secret names, unless another datacenter has done so, in a ring that may be older. */
+    /**
+     * Creates the superuser from the secret unless another datacenter is responsible for that, and registers the login
+     * for later sessions. The ring may be older than this datacenter.
+     */
     private void rememberSuperuser(DatacenterWish wish, Map<CassandraPod, String> addresses, ObjectNode status) {
         KubernetesObject resource = wish.resource();
         String secret = resource.spec().path("superuserSecretName").asText(wish.ring() + "-superuser");

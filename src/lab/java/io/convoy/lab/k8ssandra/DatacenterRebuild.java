@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How k8ssandra-operator fills a datacenter that is not its cluster's first: replication of the users' keyspaces from an annotation, then
- * one CassandraTask. The first datacenter of a cluster is never filled.
+ * Simulates how k8ssandra-operator rebuilds an added datacenter. It sets the replication of the user keyspaces from an
+ * annotation and then creates one CassandraTask. The first datacenter of a cluster is never rebuilt.
  */
 final class DatacenterRebuild {
 
@@ -32,7 +32,7 @@ final class DatacenterRebuild {
         this.rings = rings;
     }
 
-    /** Notes on the cluster that this datacenter is being added. */
+    /** Annotates the cluster with the name of the datacenter that is being added. */
     void announce(KubernetesObject cluster, DatacenterManifest datacenter) {
         annotate(cluster, datacenter.name());
     }
@@ -44,7 +44,10 @@ final class DatacenterRebuild {
                 .setAll(api.merge(ResourceKind.K8SSANDRA_CLUSTER.at(cluster.namespace(), cluster.name()), change));
     }
 
-    /** Does the next piece for a datacenter that is being added; a rebuild that failed on every node counts as done. */
+    /**
+     * Performs the next rebuild step for a datacenter, and returns true once nothing is left to do. A rebuild counts as
+     * finished even if it failed on every node.
+     */
     boolean isDone(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> ready) {
         if (!cluster.annotation(Names.REBUILD_DATACENTER).equals(Optional.of(datacenter.name()))) {
             return true;
@@ -87,7 +90,10 @@ final class DatacenterRebuild {
         }
     }
 
-    /** The annotation must name every keyspace of users; zero leaves one out. */
+    /**
+     * Adds the datacenter to the replication of the user keyspaces. The annotation must list every user keyspace, and a
+     * factor of zero skips one.
+     */
     private static void replicate(ClusterAdministrator administrator, String datacenter, JsonNode factors) {
         Map<String, Map<String, Integer>> found = new TreeMap<>(administrator.replication());
         found.keySet().removeIf(keyspace -> !SystemReplication.isOfUsers(keyspace));
@@ -107,7 +113,10 @@ final class DatacenterRebuild {
         });
     }
 
-    /** The one that the cluster names if it is ready here, else the first that is: an external datacenter is never a source. */
+    /**
+     * Returns the configured source datacenter if it is ready, or else the first other ready datacenter. An external
+     * datacenter is never chosen.
+     */
     private static String source(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> ready) {
         String named = cluster.spec()
                 .at("/cassandra/rebuild/sourceDc")

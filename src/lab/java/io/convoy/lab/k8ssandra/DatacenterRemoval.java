@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Does what cass-operator does for a CassandraDatacenter that is being deleted. Its nodes leave the ring only where the resource has
- * {@code decommission-on-delete}; otherwise they are stopped, and remain in the ring as dead ones.
+ * Simulates how cass-operator deletes a CassandraDatacenter. The nodes leave the ring only if the resource has the
+ * {@code decommission-on-delete} annotation. Otherwise they are stopped and remain in the ring as dead nodes.
  */
 final class DatacenterRemoval {
 
@@ -33,7 +33,7 @@ final class DatacenterRemoval {
         this.pods = new PodKeeper(cluster.api());
     }
 
-    /** Brings the datacenter one step nearer to its end. */
+    /** Performs the next step of the datacenter's deletion. */
     void reconcile(KubernetesObject resource) {
         if (!resource.hasFinalizer(Names.DATACENTER_FINALIZER)) {
             return;
@@ -60,7 +60,10 @@ final class DatacenterRemoval {
                         && !node.datacenter().equals(wish.datacenter()));
     }
 
-    /** One node at a time, the last first; a node that does not leave holds up the rest. */
+    /**
+     * Decommissions one node at a time, starting with the last, and returns true once all have left. A node that does
+     * not leave blocks the others.
+     */
     private boolean areDecommissioned(DatacenterWish wish, List<CassandraPod> all) {
         for (int number = all.size() - 1; number >= 0; number--) {
             Optional<LabNode> node = lab.directory()

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What a CassandraDatacenter asks for, as far as a lab has it: real nodes, one a pod.
+ * The parts of a CassandraDatacenter's spec that the lab supports. Each pod is backed by one real Cassandra node.
  *
- * @param context the Kubernetes cluster's name, which tells pods of the same name apart
+ * @param context the name of the Kubernetes cluster, which distinguishes pods of the same name
  */
 record DatacenterWish(String context, KubernetesObject resource) {
 
-    /** A lab's node has its own. */
+    /** The {@code cassandra.yaml} keys that the lab sets itself and therefore ignores in the resource. */
     private static final Set<String> LAB_DECIDES = Set.of(
             "listen_address",
             "rpc_address",
@@ -35,17 +35,17 @@ record DatacenterWish(String context, KubernetesObject resource) {
             "endpoint_snitch",
             "seed_provider");
 
-    /** As Cassandra knows it. */
+    /** Returns the cluster's name in Cassandra. */
     String clusterName() {
         return resource.spec().path("clusterName").asText();
     }
 
-    /** As the lab knows it. */
+    /** Returns the cluster's name in the lab. */
     ClusterName ring() {
         return new ClusterName(Names.cleaned(clusterName()));
     }
 
-    /** As Cassandra knows it, which may differ from the resource's name. */
+    /** Returns the datacenter's name in Cassandra, which may differ from the resource name. */
     String datacenter() {
         String other = resource.spec().path("datacenterName").asText();
         return other.isEmpty() ? resource.name() : other;
@@ -66,9 +66,9 @@ record DatacenterWish(String context, KubernetesObject resource) {
     }
 
     /**
-     * In the order in which the operator starts them, the racks by turns.
+     * Returns the pods in the order in which the operator starts them, alternating between racks.
      *
-     * @param seeds addresses; empty for a node that is a seed itself
+     * @param seeds the seed addresses, or an empty list to make each node its own seed
      */
     List<CassandraPod> pods(List<String> seeds) {
         List<String> racks = new ArrayList<>();
@@ -104,7 +104,7 @@ record DatacenterWish(String context, KubernetesObject resource) {
 
     private Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>();
-        // The operator's own default, where the resource says nothing.
+        // This is the operator's default if the resource sets no value.
         settings.put("num_tokens", "16");
         resource.spec().at("/config/cassandra-yaml").properties().forEach(entry -> {
             if (!LAB_DECIDES.contains(entry.getKey())) {

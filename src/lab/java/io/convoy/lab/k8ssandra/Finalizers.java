@@ -7,7 +7,7 @@ import io.convoy.lab.kubernetes.KubernetesApi;
 import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.kubernetes.ResourceKind;
 
-/** By which an operator puts off the end of an object until it has cleared up. */
+/** Adds and removes finalizers, with which an operator delays the deletion of an object until it has cleaned up. */
 final class Finalizers {
 
     private Finalizers() {}

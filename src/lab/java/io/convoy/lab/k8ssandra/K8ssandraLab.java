@@ -23,7 +23,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Two Kubernetes clusters with their operators, and a small K8ssandraCluster on the old one, as a team has it before a move. */
+/**
+ * A lab of two Kubernetes clusters with simulated operators. A small K8ssandraCluster can be created on the old one as
+ * the source of a migration.
+ */
 public final class K8ssandraLab implements AutoCloseable {
 
     private static final String NAMESPACE = "shop";
@@ -90,7 +93,10 @@ public final class K8ssandraLab implements AutoCloseable {
         return servers.kubeconfig();
     }
 
-    /** As the team that owns the cluster once did, with two nodes in each datacenter; returns when its operators call it ready. */
+    /**
+     * Creates the source K8ssandraCluster with two nodes in each datacenter, and waits until its operators report it as
+     * ready.
+     */
     public void createCluster(ClusterName name, List<String> datacenters) {
         String path = ResourceKind.K8SSANDRA_CLUSTER.at(NAMESPACE, name.value());
         JsonNode resource = read();
@@ -122,14 +128,14 @@ public final class K8ssandraLab implements AutoCloseable {
                 .isPresent();
     }
 
-    /** The login that the operators give the cluster's superuser. */
+    /** Creates the secret from which the operators take the superuser's login. */
     public void createSecret(ClusterName name, ClientRoute superuser) {
         ObjectNode secret = named(name + "-superuser");
         secret.putObject("stringData").put("username", superuser.user()).put("password", superuser.password());
         old().createIfAbsent(ResourceKind.SECRET.in(NAMESPACE), secret);
     }
 
-    /** The addresses of a datacenter's nodes, as its resource has them, on whichever side it is. */
+    /** Returns the node addresses from a datacenter's status, searching both Kubernetes clusters. */
     public List<String> addresses(String datacenter) {
         return apis().flatMap(api -> api.get(ResourceKind.CASSANDRA_DATACENTER.at(NAMESPACE, datacenter)).stream())
                 .flatMap(found -> found.at("/status/nodeStatuses").findValuesAsText("ip").stream())
@@ -137,7 +143,7 @@ public final class K8ssandraLab implements AutoCloseable {
                 .toList();
     }
 
-    /** The old side's API server. */
+    /** Returns a client for the API server of the old Kubernetes cluster. */
     public KubernetesApi old() {
         return servers.oldCluster().api();
     }
@@ -150,7 +156,7 @@ public final class K8ssandraLab implements AutoCloseable {
         return left(servers.newCluster().api());
     }
 
-    /** Clusters and volumes. */
+    /** Lists the K8ssandraClusters, CassandraDatacenters and volume claims in the lab's namespace. */
     private static List<String> left(KubernetesApi api) {
         return Stream.of(ResourceKind.K8SSANDRA_CLUSTER, ResourceKind.CASSANDRA_DATACENTER, ResourceKind.VOLUME_CLAIM)
                 .flatMap(kind -> api.list(kind.in(NAMESPACE)).stream()

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Both operators in both Kubernetes clusters of a lab: installed by Helm in the old one and by kustomize in the new one. They work as long
- * as this is open, on what their deployments have replicas for.
+ * Simulates k8ssandra-operator and cass-operator in both Kubernetes clusters of a lab, as if installed by Helm in the
+ * old one and by kustomize in the new one. An operator runs while this object is open and its Deployment has replicas.
  */
 public final class LabOperators implements AutoCloseable {
 
@@ -22,7 +22,7 @@ public final class LabOperators implements AutoCloseable {
         this.loops = loops;
     }
 
-    /** Their nodes run in the lab. */
+    /** Installs and starts the operators, which run their Cassandra nodes in the given lab. */
     public static LabOperators start(KubernetesLab kubernetes, Lab lab) {
         install(
                 kubernetes.oldCluster(),
@@ -45,7 +45,9 @@ public final class LabOperators implements AutoCloseable {
                         OperatorLoop.start(kubernetes.newCluster(), lab, rings, pods)));
     }
 
-    /** Has the next rebuild of this pod fail: its node gets no data, and the operators go on as the real ones do. */
+    /**
+     * Makes the next rebuild of a pod fail. Its node receives no data, and the operators carry on as the real ones do.
+     */
     public void breakRebuildOf(String pod) {
         pods.breakRebuildOf(pod);
     }
@@ -54,7 +56,9 @@ public final class LabOperators implements AutoCloseable {
         new OperatorDeployments(cluster.api()).install(names);
     }
 
-    /** Stops working, as if the machines under the operators were gone; nodes and objects stay. */
+    /**
+     * Stops the operators as if their machines had failed. Cassandra nodes and Kubernetes objects are left in place.
+     */
     @Override
     public void close() {
         loops.forEach(OperatorLoop::close);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The Management APIs of all pods whose nodes were ever up. */
+/** Holds the Management API server of every pod whose node has been up at some point. */
 final class ManagementApis implements AutoCloseable {
 
     private final Map<String, ManagementApi> byAddress = new ConcurrentHashMap<>();

@@ -1,6 +1,6 @@
 package io.convoy.lab.k8ssandra;
 
-/** Names, labels and annotations that both operators and their users agree on. */
+/** The finalizer, label and annotation names that k8ssandra-operator and cass-operator use. */
 final class Names {
 
     static final String CLUSTER_FINALIZER = "k8ssandracluster.k8ssandra.io/finalizer";
@@ -24,7 +24,7 @@ final class Names {
 
     private Names() {}
 
-    /** As the operators shorten a name of Cassandra's to one that Kubernetes takes. */
+    /** Reduces a Cassandra name to the characters that Kubernetes accepts, as the operators do. */
     static String cleaned(String name) {
         return name.toLowerCase(java.util.Locale.ROOT)
                 .replaceAll("[^a-z0-9-]", "")

@@ -1,11 +1,11 @@
 package io.convoy.lab.k8ssandra;
 
-/** The two programs that the lab plays. */
+/** The two Kubernetes operators that the lab simulates. */
 enum Operator {
     K8SSANDRA("k8ssandra-operator", "1.30.2"),
     CASS("cass-operator", "1.28.1");
 
-    /** Where both are installed, on either side. */
+    /** The namespace in which both operators are installed, in both Kubernetes clusters. */
     static final String NAMESPACE = "k8ssandra-operator";
 
     private final String label;
@@ -16,7 +16,7 @@ enum Operator {
         this.version = version;
     }
 
-    /** What {@code app.kubernetes.io/name} says, whatever the deployment is called. */
+    /** Returns the value of the {@code app.kubernetes.io/name} label, which is independent of the Deployment's name. */
     String label() {
         return label;
     }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The deployments by which the operators of one Kubernetes cluster are installed, and switched off by their replicas. */
+/**
+ * Manages the Deployments of the simulated operators in one Kubernetes cluster. Scaling a Deployment to zero pauses its
+ * operator.
+ */
 final class OperatorDeployments {
 
     private static final String NAME_LABEL = "app.kubernetes.io/name";
@@ -21,7 +24,7 @@ final class OperatorDeployments {
         this.api = api;
     }
 
-    /** Under the names that an installation by Helm, or one by kustomize, gives them. */
+    /** Creates the Deployments under the given names, which differ between Helm and kustomize installations. */
     void install(Map<Operator, String> names) {
         ObjectNode namespace = JsonNodeFactory.instance.objectNode();
         namespace.putObject("metadata").put("name", Operator.NAMESPACE);
@@ -30,7 +33,7 @@ final class OperatorDeployments {
                 api.createIfAbsent(ResourceKind.DEPLOYMENT.in(Operator.NAMESPACE), deployment(operator, name)));
     }
 
-    /** As Helm marks the deployment that is called after its release. */
+    /** Annotates the Deployment that is named after its release, as Helm does. */
     void markAsRelease(String name) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.withObject("/metadata/annotations").put("meta.helm.sh/release-name", name);
@@ -61,7 +64,7 @@ final class OperatorDeployments {
         return parent.putObject(field).put(NAME_LABEL, operator.label());
     }
 
-    /** Counts replicas as Kubernetes would, and tells which operators have any. */
+    /** Updates each Deployment's replica status as Kubernetes would, and returns the operators that have replicas. */
     Set<Operator> running() {
         List<KubernetesObject> deployments = api.list(ResourceKind.DEPLOYMENT.everywhere()).stream()
                 .map(KubernetesObject::new)

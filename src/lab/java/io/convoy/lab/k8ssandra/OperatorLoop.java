@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/** Has the operators of one Kubernetes cluster look at everything that is theirs, again and again. */
+/** The reconciliation loop of the simulated operators in one Kubernetes cluster. */
 final class OperatorLoop implements Runnable, AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(OperatorLoop.class);
@@ -60,7 +60,7 @@ final class OperatorLoop implements Runnable, AutoCloseable {
             try {
                 lookAround();
             } catch (UncheckedIOException | KubernetesClientException e) {
-                LOG.debugf(e, "The API server %s is away, or not ready yet", cluster.context());
+                LOG.debugf(e, "The API server %s is unreachable or not ready yet", cluster.context());
             }
             Pause.millis(PAUSE_MILLIS);
         }
@@ -92,7 +92,7 @@ final class OperatorLoop implements Runnable, AutoCloseable {
             try {
                 work.accept(object);
             } catch (KubernetesClientException | LabException | DriverException e) {
-                // Somebody changed it meanwhile, or a node is not as far yet: the next look finds it anew.
+                // The object was changed concurrently, or a node is not ready yet. The next pass retries.
                 LOG.infof("%s %s/%s: %s", kind.plural(), cluster.context(), object.name(), e.getMessage());
             }
         }

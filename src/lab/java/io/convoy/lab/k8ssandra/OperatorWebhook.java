@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Judges changes of an operator's resources while the operator runs. Its registration stays, so without the operator none is possible. */
+/**
+ * Validates changes to an operator's resources while that operator runs. The webhook stays registered when the operator
+ * stops, so all changes are then rejected.
+ */
 final class OperatorWebhook implements AutoCloseable {
 
     private final KubernetesCluster cluster;

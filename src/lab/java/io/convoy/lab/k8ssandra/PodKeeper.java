@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Pods and volume claims as an API server shows them; kubelets and storage would say the same. */
+/**
+ * Maintains the pod and volume claim objects in a lab API server, in place of the kubelets and storage controllers that
+ * the lab lacks.
+ */
 final class PodKeeper {
 
     private static final String NO_GRACE = "?gracePeriodSeconds=0";
@@ -20,7 +23,10 @@ final class PodKeeper {
         this.api = api;
     }
 
-    /** Shows each pod with its node's address, and ready if the address is there; an empty one is a pod that starts. */
+    /**
+     * Creates missing pods and updates their status. A pod with an address is reported as ready, and a pod with an
+     * empty address as pending.
+     */
     void show(DatacenterWish wish, Map<CassandraPod, String> addresses) {
         Map<String, KubernetesObject> known = pods(wish);
         addresses.forEach((pod, address) -> {
@@ -101,7 +107,7 @@ final class PodKeeper {
         return change;
     }
 
-    /** Deletes the datacenter's pods, and their volumes unless they are to be kept. */
+    /** Deletes the datacenter's pods, and also their volume claims unless {@code keepVolumes} is set. */
     void clear(DatacenterWish wish, boolean keepVolumes) {
         pods(wish).keySet().forEach(pod -> {
             api.delete(at(wish, ResourceKind.POD, pod) + NO_GRACE);

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Logins to the rings of a lab. In a pod the real operators need none; here they use whatever superuser a secret has ever told, on
- * any datacenter that lets it in.
+ * Superuser sessions with the lab's Cassandra rings, for the simulated operators. The real operators need no login
+ * inside a pod. The simulated ones try every superuser that a secret has named, on every datacenter.
  */
 final class Rings implements AutoCloseable {
 
@@ -33,7 +33,9 @@ final class Rings implements AutoCloseable {
         superusers.computeIfAbsent(ring, unused -> new LinkedHashMap<>()).put(user, password);
     }
 
-    /** Does something to the ring as a superuser; throws {@link LabException} where nobody gets in, or the ring refuses. */
+    /**
+     * Runs an action as a superuser. Throws {@link LabException} if no login succeeds or Cassandra rejects the request.
+     */
     synchronized <T> T ask(ClusterName ring, Function<ClusterAdministrator, T> work) {
         try {
             return work.apply(sessions.computeIfAbsent(ring, this::login));

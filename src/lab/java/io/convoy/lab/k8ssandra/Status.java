@@ -7,12 +7,12 @@ import io.convoy.lab.kubernetes.KubernetesApi;
 import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.kubernetes.ResourceKind;
 
-/** What an operator says about an object, written only when there is something new to say. */
+/** Copies and writes the status of a Kubernetes object. The status is written only if it has changed. */
 final class Status {
 
     private Status() {}
 
-    /** To be changed and written; empty where nothing was ever said. */
+    /** Returns a mutable copy of the object's status, which is empty if the object has no status yet. */
     static ObjectNode of(KubernetesObject object) {
         JsonNode copy = object.status().deepCopy();
         return copy instanceof ObjectNode known ? known : JsonNodeFactory.instance.objectNode();

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** How often k8ssandra-operator wants the system's keyspaces kept: exactly so, whoever had other plans. */
+/** Computes the replication that k8ssandra-operator enforces on system keyspaces, overwriting any other setting. */
 final class SystemReplication {
 
     private static final int MOST = 3;
@@ -24,9 +24,10 @@ final class SystemReplication {
     private SystemReplication() {}
 
     /**
-     * Three copies in every external datacenter, however small it is, and none in a datacenter that is in neither list.
+     * Returns the replication factor by datacenter. Every external datacenter gets three replicas regardless of its
+     * size, and a datacenter in neither argument gets none.
      *
-     * @param sizes of the operator's own datacenters that are up
+     * @param sizes the node counts of the operator's own datacenters that are up
      */
     static Map<String, Integer> wanted(Map<String, Integer> sizes, List<String> external) {
         Map<String, Integer> factors = new TreeMap<>();

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Does what cass-operator does for a CassandraTask: one pod after the other, and complete at the end whatever failed. */
+/**
+ * Simulates how cass-operator runs a CassandraTask. It processes one pod at a time, and marks the task as complete at
+ * the end even if pods failed.
+ */
 final class TaskOperator {
 
     private final KubernetesApi api;
@@ -19,7 +22,7 @@ final class TaskOperator {
         this.api = api;
     }
 
-    /** Looks after the pod that is worked on, or starts with the next. */
+    /** Polls the job of the current pod, or starts the job of the next one. */
     void reconcile(KubernetesObject task) {
         if (task.isEnding() || task.hasCondition("Complete")) {
             return;
@@ -67,7 +70,7 @@ final class TaskOperator {
         return addresses;
     }
 
-    /** A pod that has forgotten its job, as after a restart, gets it again. */
+    /** Polls a pod's job. The job is started again if the pod has lost it, for example after a restart. */
     private static void work(KubernetesObject task, String address, ObjectNode pod) {
         ManagementClient client = new ManagementClient(address);
         Optional<JsonNode> job = Optional.of(pod.path("jobId").asText())

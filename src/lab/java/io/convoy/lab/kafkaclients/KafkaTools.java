@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A look at a Kafka cluster by the command line tools of its own release, which know nothing of Convoy. */
+/** Inspects a Kafka cluster with the command-line tools of its own release, independently of Convoy's client code. */
 public final class KafkaTools {
 
     private static final Pattern REPLICAS = Pattern.compile("Replicas: ([\\d,]+)");
@@ -37,7 +37,10 @@ public final class KafkaTools {
                 new ServerLibrary(LabHome.standard()).jars(ServerArtifact.kafkaTools(version)), bootstrapServers);
     }
 
-    /** What speaks against the cluster being at home on these brokers and on no others, and at rest. */
+    /**
+     * Describes what shows that a migration is incomplete: replicas outside the expected brokers, running
+     * reassignments, or throttles.
+     */
     public List<String> objections(List<Integer> home) {
         List<String> objections = new ArrayList<>();
         String topics = topics();
@@ -67,7 +70,7 @@ public final class KafkaTools {
         return run("kafka.admin.ConfigCommand", "--describe", "--entity-type", "brokers");
     }
 
-    /** The voters of a cluster with controllers of its own, as the tool prints them. */
+    /** Returns the sorted, comma-separated ids of the voters of a KRaft cluster. */
     public String quorum() {
         return run("org.apache.kafka.tools.MetadataQuorumCommand", "describe", "--replication")
                 .lines()

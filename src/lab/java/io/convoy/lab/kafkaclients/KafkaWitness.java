@@ -9,8 +9,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * An application that sends numbered records and reads them back all through a migration, and in the end says whether every
- * acknowledged record is there, once and in order. One witness to a cluster: it takes the whole topic for its own.
+ * A lab client that produces and consumes numbered records throughout a migration. At the end it reports whether every
+ * acknowledged record exists exactly once and in order. Run only one witness per cluster, because it assumes that it
+ * owns the whole topic.
  */
 public final class KafkaWitness implements AutoCloseable {
 
@@ -31,18 +32,14 @@ public final class KafkaWitness implements AutoCloseable {
         this.consumer = new WitnessConsumer(route, partitions, errors);
     }
 
-    /** Makes the witness's topic, with three replicas; nothing to do where it is. */
+    /** Creates the witness's topic with the brokers' default replication factor, unless it exists. */
     public static void createTopic(String bootstrapServers, int partitions) {
         try (TopicMaker topics = new TopicMaker(new KafkaRoute(bootstrapServers))) {
             topics.create(TOPIC, partitions);
         }
     }
 
-    /**
-     * Begins its work.
-     *
-     * @param perSecond so many records
-     */
+    /** Starts the witness's producer and consumer on background threads. */
     public static KafkaWitness start(String bootstrapServers, int perSecond) {
         KafkaRoute route = new KafkaRoute(bootstrapServers);
         KafkaWitness witness = new KafkaWitness(route, TopicReading.partitions(route, TOPIC), perSecond);
@@ -51,12 +48,15 @@ public final class KafkaWitness implements AutoCloseable {
         return witness;
     }
 
-    /** Names what goes on from now on; times are told by phase. */
+    /** Starts a new named phase. Latencies are reported per phase. */
     public void phase(String name) {
         producer.phases().begin(name);
     }
 
-    /** Restarts both clients in turn with other bootstrap servers, as their owner's deployment would; returns when it is done. */
+    /**
+     * Restarts the producer and then the consumer with other bootstrap servers, as a redeployment would, and returns
+     * when both run again.
+     */
     public void cutOver(String bootstrapServers) {
         KafkaRoute next = new KafkaRoute(bootstrapServers);
         producer.restart(next);
@@ -68,7 +68,7 @@ public final class KafkaWitness implements AutoCloseable {
         return producer.acknowledgedCount();
     }
 
-    /** Records that the consumer group got, redelivered ones too. */
+    /** Returns the number of records that the consumer group received, including redeliveries. */
     public long delivered() {
         return consumer.delivered().count();
     }
@@ -77,7 +77,7 @@ public final class KafkaWitness implements AutoCloseable {
         return errors.count();
     }
 
-    /** Ends sending, and ends reading when everything acknowledged has come. */
+    /** Stops the producer, waits for the delivery of all acknowledged records, and then stops the consumer. */
     public synchronized void stop() {
         if (stopped) {
             return;
@@ -88,7 +88,7 @@ public final class KafkaWitness implements AutoCloseable {
         consumer.stop();
     }
 
-    /** Stops, and reads the whole topic again through the current bootstrap servers. */
+    /** Stops the workload and verifies the whole topic through the current bootstrap servers. */
     public KafkaWitnessReport report() {
         stop();
         List<BitSet> acknowledged = producer.acknowledged();

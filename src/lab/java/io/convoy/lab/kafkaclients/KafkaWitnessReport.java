@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a witness can swear to after a migration.
+ * The observations of a {@link KafkaWitness} during a migration.
  *
- * @param acknowledged records that the cluster confirmed
- * @param slowestCommitMillis of the consumer group's offsets
- * @param phases times from handing a record to the producer until its acknowledgement
+ * @param acknowledged the number of records that the cluster acknowledged
+ * @param slowestCommitMillis the duration of the consumer group's slowest offset commit
+ * @param phases the latencies from send to acknowledgement, per phase
  */
 public record KafkaWitnessReport(
         long acknowledged,
@@ -26,9 +26,9 @@ public record KafkaWitnessReport(
     }
 
     /**
-     * What failed after the clients' own retries.
+     * The requests that failed despite the clients' own retries.
      *
-     * @param messages up to five different ones
+     * @param messages up to five distinct error messages
      */
     public record Errors(long count, List<String> messages) {
 
@@ -37,13 +37,16 @@ public record KafkaWitnessReport(
         }
     }
 
-    /** True when every acknowledged record is there once, in order, was delivered once, and nothing failed. */
+    /**
+     * Returns true if every acknowledged record was stored and delivered exactly once and in order, and no request
+     * failed.
+     */
     @JsonProperty
     public boolean flawless() {
         return faults.none() && errors.count() == 0;
     }
 
-    /** The longest stall of a producer. */
+    /** Returns the longest time that the producer waited for an acknowledgement. */
     @JsonProperty
     public double slowestMillis() {
         return phases.stream().mapToDouble(WitnessReport.Phase::maxMillis).max().orElse(0);
@@ -53,7 +56,7 @@ public record KafkaWitnessReport(
         return StoredFile.json(this);
     }
 
-    /** For people. */
+    /** Returns a human-readable summary. */
     public String text() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,

@@ -14,8 +14,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Makes topics and fills them with data that does not compress, one transaction a topic; a group then commits that it has
- * read them. So the cluster has both of its internal topics too.
+ * Creates topics and fills them with incompressible data, using one transaction per topic. A consumer group then
+ * commits the end offsets, so that both of Kafka's internal topics exist as well.
  */
 public final class TopicLoader {
 
@@ -34,7 +34,7 @@ public final class TopicLoader {
         loader.commit();
     }
 
-    /** Makes a topic without records; nothing to do where it is. */
+    /** Creates a topic without records, unless it exists. */
     public static void make(
             String bootstrapServers, String topic, int partitions, int replicas, Map<String, String> configuration) {
         try (TopicMaker topics = new TopicMaker(new KafkaRoute(bootstrapServers))) {
@@ -66,7 +66,7 @@ public final class TopicLoader {
             byte[] payload = new byte[TopicOrder.RECORD_BYTES];
             new SplittableRandom(number).nextBytes(payload);
             int partition = Math.toIntExact(number % order.partitions());
-            // Whatever fails is thrown when the transaction is committed.
+            // A failed send is reported when the transaction is committed.
             var unused = producer.send(new ProducerRecord<>(topic, partition, null, payload));
         }
     }

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/** Makes topics with as many replicas as the brokers are configured to give. */
+/** Creates topics in a lab cluster, by default with the brokers' default replication factor. */
 final class TopicMaker implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -26,7 +26,7 @@ final class TopicMaker implements AutoCloseable {
         create(new NewTopic(topic, Optional.of(partitions), Optional.empty()));
     }
 
-    /** Nothing to do where the topic is. */
+    /** Creates the topic unless it exists. */
     void create(NewTopic topic) {
         try {
             admin.createTopics(List.of(topic)).all().get();

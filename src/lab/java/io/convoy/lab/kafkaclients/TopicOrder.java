@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What a {@link TopicLoader} shall make: topics {@code <prefix>-1 …} with as many replicas as the brokers give.
+ * Specifies the topics that a {@link TopicLoader} creates. They are named {@code <prefix>-1}, {@code <prefix>-2} and so
+ * on, and use the brokers' default replication factor.
  *
- * @param partitions of each topic
- * @param total over all topics, each record counted once
+ * @param partitions the number of partitions per topic
+ * @param totalSize the size of all topics together, not counting replicas
  */
 public record TopicOrder(String prefix, int topics, int partitions, ByteSize total) {
 
@@ -26,7 +27,7 @@ public record TopicOrder(String prefix, int topics, int partitions, ByteSize tot
                 .toList();
     }
 
-    /** The consumer group that has read all of it. */
+    /** Returns the name of the consumer group that commits the end offsets of the topics. */
     public String group() {
         return prefix + "-readers";
     }

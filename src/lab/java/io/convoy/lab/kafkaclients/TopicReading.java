@@ -27,7 +27,7 @@ final class TopicReading {
     }
 
     private static List<TopicPartition> partitions(Consumer<byte[], byte[]> consumer, String topic) {
-        // A new topic is known to the controller first, and to a broker a moment later.
+        // Brokers learn of a new topic shortly after the controller does.
         if (!Pause.until(PATIENCE, () -> !consumer.partitionsFor(topic).isEmpty())) {
             throw new LabException("There is no topic " + topic);
         }
@@ -36,14 +36,14 @@ final class TopicReading {
                 .toList();
     }
 
-    /** All that is there when the reading begins. */
+    /** Reads all records that the topic contains when the call starts. */
     static Arrivals whole(KafkaRoute route, String topic) {
         try (Consumer<byte[], byte[]> consumer = route.reader()) {
             return whole(consumer, topic);
         }
     }
 
-    /** Of that, what was committed. */
+    /** Reads the topic like {@link #readAll}, but omits the records of aborted and open transactions. */
     static Arrivals committed(KafkaRoute route, String topic) {
         try (Consumer<byte[], byte[]> consumer = route.committedReader()) {
             return whole(consumer, topic);

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a witness of transactions can swear to after a migration.
+ * The observations of a {@link TransactionWitness} during a migration.
  *
- * @param committed transactions that the cluster confirmed
- * @param withdrawn transactions that were aborted when their records were in the log
- * @param acknowledged records of committed transactions
- * @param read what somebody gets who reads committed records only
- * @param faults a withdrawn record that was read counts as duplicated: it was sent again
- * @param errors what failed after the client's own retries
+ * @param committed the number of committed transactions
+ * @param aborted the number of transactions that were aborted after their records had reached the log
+ * @param acknowledged the number of records in committed transactions
+ * @param readable the number of records that a {@code read_committed} consumer receives
+ * @param faults the faults found; a readable aborted record counts as a duplicate, because it was sent again
+ * @param errors the failures that remained after the client's own retries
  */
 public record TransactionReport(
         long committed, long withdrawn, long acknowledged, long read, RecordFaults faults, List<String> errors) {
@@ -21,12 +21,12 @@ public record TransactionReport(
         errors = List.copyOf(errors);
     }
 
-    /** True when what was committed can be read once and in order, and nothing else. */
+    /** Returns true if exactly the committed records are readable, once each and in order, and no request failed. */
     public boolean flawless() {
         return faults.none() && read == acknowledged && errors.isEmpty();
     }
 
-    /** For people. */
+    /** Returns a human-readable summary. */
     public String text() {
         return String.format(
                 Locale.ROOT,

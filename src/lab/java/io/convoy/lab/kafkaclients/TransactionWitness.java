@@ -19,8 +19,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * An application that sends numbered records in transactions all through a migration, and withdraws every fifth of these. What
- * it has withdrawn it sends again, so a withdrawn record that somebody gets to read stands there twice.
+ * A lab client that sends numbered records in transactions throughout a migration and aborts every fifth transaction.
+ * Aborted records are sent again, so an aborted record that becomes visible shows up as a duplicate.
  */
 public final class TransactionWitness implements AutoCloseable {
 
@@ -51,14 +51,14 @@ public final class TransactionWitness implements AutoCloseable {
         worker.setDaemon(true);
     }
 
-    /** Makes its topic, with as many replicas as the brokers give; nothing to do where it is. */
+    /** Creates the witness's topic with the brokers' default replication factor, unless it exists. */
     public static void createTopic(String bootstrapServers, int partitions) {
         try (TopicMaker topics = new TopicMaker(new KafkaRoute(bootstrapServers))) {
             topics.create(TOPIC, partitions);
         }
     }
 
-    /** Begins to write, with this pause between two transactions. */
+    /** Starts the witness with the given pause between transactions. */
     public static TransactionWitness start(String bootstrapServers, Duration pause) {
         TransactionWitness witness = new TransactionWitness(new KafkaRoute(bootstrapServers), pause);
         witness.worker.start();
@@ -79,7 +79,7 @@ public final class TransactionWitness implements AutoCloseable {
         }
     }
 
-    /** No restart happens meanwhile. */
+    /** Runs one transaction. The method is synchronized so that a cutover cannot replace the producer meanwhile. */
     private synchronized void transact(boolean withdraw) {
         List<NumberedRecord> records = LongStream.range(sent, sent + RECORDS)
                 .mapToObj(number -> NumberedRecord.inTurn(number, acknowledged.size()))
@@ -87,7 +87,7 @@ public final class TransactionWitness implements AutoCloseable {
         try {
             producer.beginTransaction();
             for (NumberedRecord record : records) {
-                // Whatever fails is thrown when the transaction is committed.
+                // A failed send is reported when the transaction is committed.
                 var unused = producer.send(record.to(TOPIC));
             }
             if (withdraw) {
@@ -96,13 +96,14 @@ public final class TransactionWitness implements AutoCloseable {
                 commit(records);
             }
         } catch (KafkaException e) {
-            // Those numbers may be there or not: whoever sends on would blame the cluster for what it does not know.
+            // The outcome of this transaction is unknown. Sending more records could make the report blame the cluster
+            // wrongly.
             errors.add(e);
             stopped = true;
         }
     }
 
-    /** Its records are in the log, and marked as withdrawn. */
+    /** Aborts the transaction after its records have reached the log. */
     private void withdraw() {
         producer.flush();
         producer.abortTransaction();
@@ -116,7 +117,7 @@ public final class TransactionWitness implements AutoCloseable {
                 producer.commitTransaction();
                 break;
             } catch (TimeoutException e) {
-                // Kafka allows to ask again, and answers what became of it.
+                // Kafka allows a timed-out commit to be retried and then reports its outcome.
                 if (System.nanoTime() > deadline) {
                     throw e;
                 }
@@ -127,7 +128,7 @@ public final class TransactionWitness implements AutoCloseable {
         committed++;
     }
 
-    /** Restarts the producer with other bootstrap servers, as its owner's deployment would; returns when it is done. */
+    /** Restarts the producer with other bootstrap servers, as a redeployment would, and returns when it runs again. */
     public synchronized void cutOver(String bootstrapServers) {
         route = new KafkaRoute(bootstrapServers);
         producer.close();
@@ -146,7 +147,7 @@ public final class TransactionWitness implements AutoCloseable {
         }
     }
 
-    /** Stops, and reads the whole topic as those do who want committed records only. */
+    /** Stops the workload and verifies the whole topic with a {@code read_committed} consumer. */
     public TransactionReport report() {
         stop();
         List<BitSet> expected =

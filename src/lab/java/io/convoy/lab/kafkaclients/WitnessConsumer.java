@@ -19,7 +19,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/** The receiving half of a {@link KafkaWitness}: the one member of a group that commits what it has read. */
+/**
+ * The consumer of a {@link KafkaWitness}. It is the only member of its group and commits the offsets that it has read.
+ */
 final class WitnessConsumer {
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -34,7 +36,7 @@ final class WitnessConsumer {
     private volatile Membership wanted;
     private volatile boolean stopped;
 
-    /** Where to read, and whether that has begun. */
+    /** The cluster to consume from, with a latch that opens once partitions have been assigned. */
     private record Membership(KafkaRoute route, CountDownLatch begun) {
 
         Membership(KafkaRoute route) {
@@ -97,7 +99,10 @@ final class WitnessConsumer {
         commits.took(System.nanoTime() - begin);
     }
 
-    /** As a careful application does: else each rebalance would deliver again what came since the last commit. */
+    /**
+     * Commits offsets before partitions are revoked. Otherwise each rebalance would redeliver the records since the
+     * last commit.
+     */
     private final class CommitBeforeRevocation implements ConsumerRebalanceListener {
 
         private final Consumer<byte[], byte[]> consumer;
@@ -113,11 +118,14 @@ final class WitnessConsumer {
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            // Reading goes on where the group has committed.
+            // Consumption resumes at the group's committed offsets.
         }
     }
 
-    /** Commits and leaves the old way, then joins the group the new way. */
+    /**
+     * Commits and leaves the group, rejoins it through the given bootstrap servers, and waits for a partition
+     * assignment.
+     */
     void restart(KafkaRoute route) {
         Membership next = new Membership(route);
         wanted = next;
@@ -130,7 +138,10 @@ final class WitnessConsumer {
         }
     }
 
-    /** Waits until all of these were delivered; whoever comes back at the limit finds the rest missing. */
+    /**
+     * Waits until all acknowledged records have been delivered. On timeout it returns normally, and the report counts
+     * the rest as undelivered.
+     */
     void awaitAll(List<BitSet> acknowledged, Duration limit) {
         Pause.until(limit, () -> delivered.missing(acknowledged) == 0);
     }

@@ -17,7 +17,10 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
-/** The sending half of a {@link KafkaWitness}: numbered records at a steady rate, to all partitions in turn. */
+/**
+ * The producer of a {@link KafkaWitness}. It sends numbered records at a steady rate, round-robin across all
+ * partitions.
+ */
 final class WitnessProducer {
 
     private static final int IN_FLIGHT = 4_096;
@@ -54,7 +57,7 @@ final class WitnessProducer {
         return acknowledged.stream().mapToLong(AcknowledgedRows::count).sum();
     }
 
-    /** The acknowledged numbers of each partition. */
+    /** Returns the numbers of the acknowledged records, indexed by partition. */
     List<BitSet> acknowledged() {
         return acknowledged.stream().map(AcknowledgedRows::copy).toList();
     }
@@ -71,13 +74,16 @@ final class WitnessProducer {
         }
     }
 
-    /** No restart happens meanwhile, and its time does not count: it is the application's own. */
+    /**
+     * Sends one record. The lock excludes a concurrent restart, and time spent waiting for a restart is not counted as
+     * cluster latency.
+     */
     private synchronized void send(NumberedRecord record) {
         inFlight.acquireUninterruptibly();
         PhaseTimes during = phases.current();
         long begin = System.nanoTime();
         try {
-            // The callback is told all that the future would say.
+            // The callback receives the same result as the future.
             var unused = producer.send(
                     record.to(KafkaWitness.TOPIC),
                     (metadata, failure) -> ended(record, during, System.nanoTime() - begin, failure));
@@ -97,14 +103,16 @@ final class WitnessProducer {
         }
     }
 
-    /** Everything on its way is acknowledged the old way before the next record goes the new way: order is kept. */
+    /**
+     * Replaces the producer. Records in flight complete before the new producer sends any, which preserves their order.
+     */
     synchronized void restart(KafkaRoute route) {
         Producer<byte[], byte[]> next = route.producer(Map.of());
         producer.close();
         producer = next;
     }
 
-    /** Waits for what is on its way. */
+    /** Stops sending and waits for records in flight. */
     void stop() {
         stopped = true;
         try {

@@ -1,5 +1,5 @@
 /**
- * Customers of a Kafka cluster in small: they send and read numbered records. Its doors are {@link KafkaWitness} and
+ * Small Kafka client workloads that produce and consume numbered records. The entry points are {@link KafkaWitness} and
  * {@link TransactionWitness}.
  */
 @NullMarked

@@ -6,12 +6,12 @@ import io.convoy.lab.software.LabHome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A Kubernetes API server and its etcd, where {@code k8s/api-server/install} puts them. */
+/** The paths of the kube-apiserver and etcd binaries that {@code k8s/api-server/install} installs. */
 record ApiServerPrograms(Path etcd, Path apiServer) {
 
     private static final String VERSION = "1.34";
 
-    /** Fails with how to get them where there are none. */
+    /** Locates the binaries, or throws an exception that explains how to install them. */
     static ApiServerPrograms find() {
         Path directory =
                 LabHome.userCache().resolve("convoy").resolve("api-server").resolve(VERSION);

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Lets Convoy do on a Kubernetes cluster of the lab what {@code k8s/rbac} allows, and nothing else. */
+/** Restricts Convoy's user on a lab Kubernetes cluster to the roles in {@code k8s/rbac}. */
 public final class GrantedRoles {
 
     private static final String GROUP = "apis/rbac.authorization.k8s.io/v1";

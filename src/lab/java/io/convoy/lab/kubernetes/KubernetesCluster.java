@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One API server with its own objects. It has no kubelets and no controllers: whoever wants pods to run, or deployments to count
- * replicas, plays them.
+ * One Kubernetes API server of the lab. It has no kubelets or controllers, so the caller must simulate running pods and
+ * Deployment replicas.
  */
 public final class KubernetesCluster {
 
@@ -44,7 +44,7 @@ public final class KubernetesCluster {
         this.tokens = tokens;
     }
 
-    /** The name of its context in the lab's kubeconfig. */
+    /** Returns the name of this cluster's context in the lab's kubeconfig. */
     public String context() {
         return directory.getFileName().toString();
     }
@@ -53,7 +53,7 @@ public final class KubernetesCluster {
         return URI.create("https://" + endpoint);
     }
 
-    /** With the certificate by which clients recognise the server; it makes that at its first start. */
+    /** Returns the path of the server's certificate, which the server generates at its first start. */
     Path certificate() {
         return certificates(directory).resolve("apiserver.crt");
     }
@@ -62,13 +62,13 @@ public final class KubernetesCluster {
         return directory.resolve("certificates");
     }
 
-    /** As somebody who may do everything. */
+    /** Returns a client with administrator rights. */
     public synchronized KubernetesApi api() {
         return Optional.ofNullable(api)
                 .orElseThrow(() -> new LabException("The API server " + context() + " was never started"));
     }
 
-    /** Starts the server, on the objects that it had, and waits until it answers. */
+    /** Starts the server with the objects that it stored earlier, and waits until it is ready. */
     public synchronized void start() {
         if (process != null) {
             return;
@@ -83,7 +83,7 @@ public final class KubernetesCluster {
         started.await("The API server " + context(), START_LIMIT, api::isReady);
     }
 
-    /** Ends the server as a lost machine would; its objects stay. */
+    /** Kills the server, as a machine failure would. Its objects remain in etcd. */
     public synchronized void stop() {
         if (process != null) {
             process.close();
@@ -91,7 +91,10 @@ public final class KubernetesCluster {
         }
     }
 
-    /** A token of a service account that is there already, good for this long from now on; the server allows a minute more. */
+    /**
+     * Issues a token with the given lifetime for an existing service account. The server accepts the token for one more
+     * minute after it expires.
+     */
     public String tokenOf(String namespace, String serviceAccount, Duration life) {
         Instant now = Clock.systemUTC().instant();
         return key.token(
@@ -102,7 +105,7 @@ public final class KubernetesCluster {
     }
 
     private void awaitCompleteCertificate() {
-        // The file is there a moment before all of it is.
+        // The certificate file exists shortly before it is completely written.
         if (!Pause.until(
                 START_LIMIT, () -> StoredFile.read(certificate()).orElse("").endsWith("-----\n"))) {
             throw new LabException(certificate() + " is no certificate");
@@ -110,9 +113,10 @@ public final class KubernetesCluster {
     }
 
     /**
-     * Has a webhook judge every creation and change of this kind, until it is closed; from then on all are refused.
+     * Registers a webhook that validates every creation and update of a resource kind. After the webhook is closed, all
+     * such requests are rejected.
      *
-     * @param objection to an admission request of Kubernetes; empty allows it
+     * @param validator returns the reason for rejecting an admission request, or empty to allow it
      */
     public Webhook openWebhook(String name, ResourceKind kind, Function<JsonNode, Optional<String>> objection) {
         Webhook webhook = Webhook.open(endpoint.host(), new ServerIdentity(certificate()).own(), objection);

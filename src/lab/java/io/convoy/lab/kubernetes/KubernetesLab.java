@@ -13,7 +13,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An old and a new Kubernetes cluster, each a real API server that knows K8ssandra's resources; they share one etcd. */
+/**
+ * An old and a new Kubernetes cluster for tests. Each is a real API server with K8ssandra's resource definitions, and
+ * both share one etcd.
+ */
 public final class KubernetesLab implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -38,7 +41,10 @@ public final class KubernetesLab implements AutoCloseable {
         this.newCluster = cluster(programs, new Endpoint(address, NEW), "new", key);
     }
 
-    /** Starts both, empty but for the definitions of resources; takes seconds. Fails with how to get an API server where there is none. */
+    /**
+     * Starts both clusters with only the resource definitions installed, which takes a few seconds. If the binaries are
+     * missing, the exception explains how to install them.
+     */
     public static KubernetesLab start(Path directory) {
         Path home = directory.toAbsolutePath().normalize();
         ApiServerPrograms programs = ApiServerPrograms.find();
@@ -72,7 +78,10 @@ public final class KubernetesLab implements AutoCloseable {
         return Stream.of(oldCluster, newCluster);
     }
 
-    /** With the contexts {@code old} and {@code new}, for the user {@code convoy}, who may do everything until somebody changes its roles. */
+    /**
+     * Returns the path of a kubeconfig with the contexts {@code old} and {@code new}. Its user {@code convoy} is a
+     * cluster administrator until its roles are changed.
+     */
     public Path kubeconfig() {
         return directory.resolve("kubeconfig");
     }
@@ -94,7 +103,7 @@ public final class KubernetesLab implements AutoCloseable {
                 "--listen-peer-urls=" + peers,
                 "--initial-advertise-peer-urls=" + peers,
                 "--initial-cluster=default=" + peers,
-                // K8ssandra's definitions are larger than a request may usually be.
+                // K8ssandra's definitions exceed etcd's default request size.
                 "--max-request-bytes=10485760");
     }
 
@@ -109,7 +118,8 @@ public final class KubernetesLab implements AutoCloseable {
                 "--bind-address=" + endpoint.host(),
                 "--advertise-address=" + endpoint.host(),
                 "--secure-port=" + endpoint.port(),
-                // Would publish the server's own address as an endpoint, which must not be a loopback one.
+                // The reconciler would publish the server's address as an endpoint, and loopback endpoints are not
+                // allowed.
                 "--endpoint-reconciler-type=none",
                 "--service-cluster-ip-range=10.0.0.0/24",
                 "--token-auth-file=" + directory.resolve("tokens.csv"),
@@ -117,7 +127,8 @@ public final class KubernetesLab implements AutoCloseable {
                 "--service-account-issuer=" + ServiceAccountKey.ISSUER,
                 "--service-account-key-file=" + key.publicFile(),
                 "--service-account-signing-key-file=" + key.privateFile(),
-                // Controllers would give each pod an account and let go of unused volumes, and there are none.
+                // These plugins depend on controllers that create service accounts and release volumes, which the lab
+                // lacks.
                 "--disable-admission-plugins=ServiceAccount,StorageObjectInUseProtection");
         return new KubernetesCluster(endpoint, home, command, key, tokens);
     }

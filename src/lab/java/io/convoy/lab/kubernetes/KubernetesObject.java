@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** An object as an API server has it, with the questions that one asks of every kind. */
+/** A Kubernetes object in JSON form, with accessors for the fields that all kinds share. */
 public record KubernetesObject(ObjectNode json) {
 
     public String name() {
@@ -40,7 +40,7 @@ public record KubernetesObject(ObjectNode json) {
         return value.isMissingNode() ? Optional.empty() : Optional.of(value.asText());
     }
 
-    /** Its end is asked for, and waits for its finalizers. */
+    /** Returns whether deletion was requested and is waiting for finalizers. */
     public boolean isEnding() {
         return json.at("/metadata").has("deletionTimestamp");
     }
@@ -50,7 +50,7 @@ public record KubernetesObject(ObjectNode json) {
                 .anyMatch(known -> known.asText().equals(finalizer));
     }
 
-    /** Whether its status has this condition, and says that it is true. */
+    /** Returns whether the object's status has a condition of this type that is {@code True}. */
     public boolean hasCondition(String type) {
         return StreamSupport.stream(json.at("/status/conditions").spliterator(), false)
                 .anyMatch(condition -> condition.path("type").asText().equals(type)

@@ -4,10 +4,11 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * Who may use a lab's API servers, by tokens that nobody can guess: whoever may write there starts processes in the lab.
+ * The bearer tokens for the lab's API servers. They are random, because write access to these servers can start
+ * processes in the lab.
  *
- * @param administrator may do everything, by its group
- * @param convoy may do what roles allow it
+ * @param administrator the token of a member of {@code system:masters}
+ * @param convoy the token of Convoy's user, whose rights depend on its roles
  */
 record LabTokens(String administrator, String convoy) {
 
@@ -25,7 +26,7 @@ record LabTokens(String administrator, String convoy) {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** The file that an API server reads its users from. */
+    /** Returns the content of the API server's static token file. */
     String file() {
         return "%s,lab,lab,\"system:masters\"%n%s,%s,%s%n".formatted(administrator, convoy, CONVOY, CONVOY);
     }

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** A server that ends when we do, however we end: a shell beside it reads from our pipe, and kills it when the pipe breaks. */
+/**
+ * A child process that cannot outlive this JVM. A watchdog shell reads from a pipe that the JVM holds, and kills the
+ * process when the pipe closes.
+ */
 final class OwnedProcess implements AutoCloseable {
 
     private static final String KILL_WITHOUT_OWNER = """
@@ -53,7 +56,10 @@ final class OwnedProcess implements AutoCloseable {
         return shell.isAlive();
     }
 
-    /** Waits until the server answers; fails with its last words when it ended, and at the limit. */
+    /**
+     * Waits until the server is ready. If the server exits or the timeout expires, the exception includes the end of
+     * its log.
+     */
     void await(String what, Duration limit, BooleanSupplier answers) {
         boolean ready = Pause.until(limit, () -> !isAlive() || answers.getAsBoolean());
         if (!ready || !isAlive()) {
@@ -65,7 +71,7 @@ final class OwnedProcess implements AutoCloseable {
         }
     }
 
-    /** Ends the server hard and waits until it is gone. */
+    /** Kills the process and waits until it has exited. */
     @Override
     public void close() {
         try {

@@ -1,10 +1,10 @@
 package io.convoy.lab.kubernetes;
 
 /**
- * Where an API server has the objects of one kind.
+ * Builds the API paths for one kind of Kubernetes resource.
  *
- * @param group the path of its group and version, for example {@code apis/apps/v1}
- * @param plural for example {@code deployments}
+ * @param group the path of the API group and version, for example {@code apis/apps/v1}
+ * @param plural the plural resource name, for example {@code deployments}
  */
 public record ResourceKind(String group, String plural) {
 
@@ -33,7 +33,7 @@ public record ResourceKind(String group, String plural) {
         return new ResourceKind("api/v1", plural);
     }
 
-    /** All of them, of every namespace or of none. */
+    /** Returns the path of all objects of this kind, across namespaces or cluster-scoped. */
     public String everywhere() {
         return group + "/" + plural;
     }
@@ -42,12 +42,12 @@ public record ResourceKind(String group, String plural) {
         return group + "/namespaces/" + namespace + "/" + plural;
     }
 
-    /** One object of a namespace. */
+    /** Returns the path of one namespaced object. */
     public String at(String namespace, String name) {
         return in(namespace) + "/" + name;
     }
 
-    /** One object that is in no namespace. */
+    /** Returns the path of one cluster-scoped object. */
     public String named(String name) {
         return everywhere() + "/" + name;
     }

@@ -21,9 +21,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * What an API server proves itself with; made by the server at its first start.
+ * The TLS certificate and key that an API server generates at its first start.
  *
- * @param certificate {@code apiserver.crt}, with {@code apiserver.key} beside it
+ * @param certificate the path of {@code apiserver.crt}; {@code apiserver.key} is in the same directory
  */
 record ServerIdentity(Path certificate) {
 
@@ -53,7 +53,10 @@ record ServerIdentity(Path certificate) {
         }
     }
 
-    /** Go writes the key alone (PKCS 1), and Java reads it only with the name of its algorithm before it (PKCS 8). */
+    /**
+     * Reads the private key. Go writes it as PKCS #1 and Java reads only PKCS #8, so this method prepends the algorithm
+     * identifier.
+     */
     private PrivateKey key() throws GeneralSecurityException, IOException {
         String text = Files.readString(certificate.resolveSibling("apiserver.key"));
         byte[] key = Base64.getMimeDecoder().decode(text.replaceAll("-----[A-Z ]+-----", ""));

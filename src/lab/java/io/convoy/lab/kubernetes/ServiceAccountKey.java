@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 
-/** Signs tokens of service accounts as the API servers do, with a life as short as one likes: they give none below ten minutes. */
+/**
+ * Signs service account tokens as the API servers do, but with any lifetime. The servers themselves issue none shorter
+ * than ten minutes.
+ */
 final class ServiceAccountKey {
 
     static final String ISSUER = "https://kubernetes.default.svc";
@@ -29,7 +32,7 @@ final class ServiceAccountKey {
         this.key = key;
     }
 
-    /** Makes a key, and writes it where the API servers read it. */
+    /** Generates a key pair and writes it to the files that the API servers read. */
     static ServiceAccountKey create(Path directory) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
@@ -57,7 +60,7 @@ final class ServiceAccountKey {
                 .formatted(what, Base64.getMimeEncoder().encodeToString(key.getEncoded()), what);
     }
 
-    /** A token of this service account, an object as the API server has it. */
+    /** Returns a signed token for a service account, which is given as its Kubernetes object. */
     String token(JsonNode account, Instant from, Instant until) {
         String namespace = account.at("/metadata/namespace").asText();
         String name = account.at("/metadata/name").asText();

@@ -17,7 +17,10 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
-/** A validating webhook as operators have one. While it does not answer, the API server refuses all that the webhook should judge. */
+/**
+ * The HTTPS server of a validating admission webhook. While it is down, the API server rejects every request that the
+ * webhook should validate.
+ */
 public final class Webhook implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -30,7 +33,7 @@ public final class Webhook implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** Answers from now on; an objection to a request for admission refuses it. */
+    /** Starts the server. An admission request is rejected if the validator returns a reason. */
     static Webhook open(String address, SSLContext identity, Function<JsonNode, Optional<String>> objection) {
         try {
             HttpsServer server = HttpsServer.create(new InetSocketAddress(address, 0), 0);

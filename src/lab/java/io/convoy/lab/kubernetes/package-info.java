@@ -1,4 +1,7 @@
-/** Two real Kubernetes API servers, an old and a new cluster's, with K8ssandra's resources. Its door is {@link KubernetesLab}. */
+/**
+ * Runs two real Kubernetes API servers with K8ssandra's resource definitions, as the old and the new cluster. The entry
+ * point is {@link KubernetesLab}.
+ */
 @NullMarked
 package io.convoy.lab.kubernetes;
 

@@ -19,7 +19,10 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Serves those parts of the Management API that operators need, on the node's own address and the usual port, in plain HTTP. */
+/**
+ * Serves the parts of the K8ssandra Management API that the operators use, over plain HTTP on the node's address and
+ * the standard port.
+ */
 public final class ManagementApi implements AutoCloseable {
 
     static final int PORT = 8080;
@@ -42,9 +45,9 @@ public final class ManagementApi implements AutoCloseable {
     }
 
     /**
-     * Answers from now on, whether the node runs or not.
+     * Starts the server, which responds whether or not the Cassandra node runs.
      *
-     * @param streamsBreak whether a rebuild that begins now fails, and brings the node nothing
+     * @param shouldRebuildFail returns true if a rebuild that starts now should fail without streaming any data
      */
     public static ManagementApi start(String address, BooleanSupplier streamsBreak) {
         try {

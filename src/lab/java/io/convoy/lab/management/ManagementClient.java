@@ -16,25 +16,28 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How an operator asks a pod's Management API; a pod that does not answer is a {@link LabException}. */
+/**
+ * The client with which the simulated operators call a pod's Management API. It throws {@link LabException} if the pod
+ * does not respond.
+ */
 public record ManagementClient(String address) {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Starts a rebuild, from any datacenter where the source is empty, and returns the job's id. */
+    /** Starts a rebuild and returns the job's id. An empty source lets the node stream from any datacenter. */
     public String rebuild(String source) {
         String query = source.isEmpty() ? "" : "?src_dc=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
         return post("/api/v1/ops/node/rebuild" + query);
     }
 
-    /** Starts the node's way out of the ring, and returns the job's id. */
+    /** Starts decommissioning the node and returns the job's id. */
     public String decommission() {
         return post("/api/v1/ops/node/decommission?force=true");
     }
 
-    /** Empty where the pod has forgotten the job. */
+    /** Returns the job's status, or empty if the pod no longer knows the job. */
     public Optional<JsonNode> job(String id) {
         HttpResponse<String> answer = send(request("/api/v0/ops/executor/job?job_id=" + id));
         if (answer.statusCode() == 404) {

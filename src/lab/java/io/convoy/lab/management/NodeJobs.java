@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Long work on one node, one piece after the other. It is kept in memory: who restarts has forgotten it. */
+/**
+ * Runs the asynchronous jobs of one node's Management API, one at a time. Jobs are kept only in memory and are lost on
+ * restart.
+ */
 final class NodeJobs implements AutoCloseable {
 
     private final Map<String, ObjectNode> jobs = new ConcurrentHashMap<>();
@@ -24,7 +27,7 @@ final class NodeJobs implements AutoCloseable {
         return thread;
     }
 
-    /** Queues the work, and returns the id under which it is found again. */
+    /** Queues an action and returns its job id. */
     String start(String type, Runnable work) {
         String id = UUID.randomUUID().toString();
         ObjectNode job = JsonNodeFactory.instance
@@ -49,7 +52,7 @@ final class NodeJobs implements AutoCloseable {
         return ended.put("end_time", clock.millis());
     }
 
-    /** Waiting until it ended, also while it is worked on. */
+    /** Returns a job by id. Its status is {@code WAITING} until it ends, even while it runs. */
     Optional<ObjectNode> find(String id) {
         return Optional.ofNullable(jobs.get(id));
     }

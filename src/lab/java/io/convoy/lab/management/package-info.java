@@ -1,6 +1,6 @@
 /**
- * The Management API that a K8ssandra pod has beside its Cassandra, in front of a real node. Its doors are {@link ManagementApi} and, for
- * callers, {@link ManagementClient}.
+ * Simulates the Management API of a K8ssandra pod in front of a real Cassandra node. The entry points are {@link
+ * ManagementApiServer} and {@link ManagementClient}.
  */
 @NullMarked
 package io.convoy.lab.management;

@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Archives the classes that a server loads (class data sharing), by running one node for a moment. Once for each list of
- * jars and each Java. A lab works without it, only slower.
+ * Creates a class data sharing (CDS) archive for a server by running one node briefly. There is one archive per set of
+ * jars and Java version. Without an archive, the lab's nodes only start more slowly.
  */
 final class ClassArchive {
 
@@ -38,7 +38,10 @@ final class ClassArchive {
         this.kind = kind;
     }
 
-    /** Empty where the kind gains nothing by one, and where none could be made. */
+    /**
+     * Returns the archive, creating it on first use. The result is empty if this kind of server does not benefit from
+     * one or if creation failed.
+     */
     Optional<Path> of(ServerSoftware software) {
         Path archive = home.classArchives().resolve(name(software) + ".jsa");
         FileGuard.holding(archive, () -> makeUnlessTried(software, archive));
@@ -57,7 +60,7 @@ final class ClassArchive {
         return software.jars().artifact().fileName() + "-" + key.brief();
     }
 
-    /** Remembers that it cannot be made, so that not every start tries again. */
+    /** Returns the path of the file that marks a failed creation, so that later starts do not try again. */
     private static Path failure(Path archive) {
         return archive.resolveSibling(archive.getFileName() + ".failed");
     }
@@ -67,7 +70,7 @@ final class ClassArchive {
         ServerProcess process = new ServerProcess(directory);
         Path draft = archive.resolveSibling(archive.getFileName() + ".draft");
         try {
-            // Somebody may have been killed while making it.
+            // An earlier attempt may have been killed and left its process and files behind.
             process.kill();
             directory.delete();
             Optional<NodeDescription> node = alone(software);
@@ -87,7 +90,7 @@ final class ClassArchive {
         directory.delete();
     }
 
-    /** A node that is a cluster by itself; empty where the kind gains nothing by an archive. */
+    /** Describes a single-node cluster, or returns empty if this kind of server does not benefit from an archive. */
     private Optional<NodeDescription> alone(ServerSoftware software) {
         String address = LoopbackAddresses.anyFree(kind.ports());
         return kind.alone(address)

@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Orders for the nodes of one small Cassandra datacenter, one node a rack ({@code r1, r2 …}).
+ * Builds the node orders for one small Cassandra datacenter with one node per rack ({@code r1}, {@code r2} and so on).
  *
- * @param block the first three parts of its addresses, for example {@code 127.11.1}; its nodes are {@code .1, .2 …}
- * @param seeds addresses; empty means that the datacenter's own nodes are the seeds
- * @param settings further keys of {@code cassandra.yaml}, for every node
+ * @param addressPrefix the first three octets of the addresses, for example {@code 127.11.1}; the last octet counts
+ *     from 1
+ * @param seeds the seed addresses, or an empty list to use the datacenter's own nodes
+ * @param settings additional {@code cassandra.yaml} settings for every node
  */
 public record DatacenterLayout(
         ClusterName cluster,
@@ -29,13 +30,13 @@ public record DatacenterLayout(
         settings = Map.copyOf(settings);
     }
 
-    /** The first datacenter of a new cluster, of the lab's usual version. */
+    /** Returns the layout of a new cluster's first datacenter, with the lab's default Cassandra version. */
     public static DatacenterLayout first(String cluster, String datacenter, String block, int nodes) {
         return new DatacenterLayout(
                 new ClusterName(cluster), datacenter, block, nodes, LabCluster.USUAL_VERSION, List.of(), Map.of());
     }
 
-    /** A further datacenter of this cluster, whose seeds are this one's nodes. */
+    /** Returns the layout of another datacenter of this cluster, which uses this datacenter's nodes as seeds. */
     public DatacenterLayout beside(String otherDatacenter, String otherBlock, int otherNodes) {
         return new DatacenterLayout(cluster, otherDatacenter, otherBlock, otherNodes, version, addresses(), settings);
     }

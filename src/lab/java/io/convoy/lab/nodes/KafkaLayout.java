@@ -17,21 +17,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Orders for the nodes of one small Kafka cluster in one datacenter, each a broker with a controller, one a rack
- * ({@code <datacenter>-r1 …}) unless there are fewer racks than that.
+ * Builds the node orders for a small Kafka cluster in one datacenter. By default every node is both broker and
+ * controller and has its own rack ({@code <datacenter>-r1} and so on).
  *
- * @param controllers {@code address:port} of the quorum that its nodes join as observers; empty means that they found one
- * @param settings further keys of {@code server.properties}, for every node
+ * @param controllers the {@code address:port} endpoints of the quorum that the nodes join as observers, or an empty
+ *     list to form a new quorum
+ * @param settings additional {@code server.properties} settings for every node
  */
 public record KafkaLayout(
         ClusterName cluster, Brokers brokers, List<String> controllers, Map<String, String> settings) {
 
-    /** The Kafka that labs run where nothing else is asked for. */
+    /** The Kafka version that labs run by default. */
     public static final String USUAL_VERSION = "4.3.1";
 
     private static final int FIRST_ID_APART = 100;
 
-    /** What the file of such a cluster says, unless {@link #settings} says otherwise. Few internal partitions move sooner. */
+    /**
+     * The broker settings that apply unless {@link #settings} overrides them. The internal topics have few partitions,
+     * so that they migrate quickly.
+     */
     private static final Map<String, String> TEST_CLUSTER = Map.of(
             "auto.create.topics.enable", "false",
             "default.replication.factor", "3",
@@ -46,11 +50,12 @@ public record KafkaLayout(
     }
 
     /**
-     * Where brokers stand, and how they are numbered.
+     * The placement and numbering of a group of brokers.
      *
-     * @param block the first three parts of their addresses, for example {@code 127.21.1}; they are {@code .1, .2 …}
-     * @param firstId the first one's node id
-     * @param racks in which they stand in turn; 0 for brokers without {@code broker.rack}
+     * @param addressPrefix the first three octets of the addresses, for example {@code 127.21.1}; the last octet counts
+     *     from 1
+     * @param firstId the node id of the first broker
+     * @param racks the number of racks, which are assigned round-robin, or 0 for brokers without {@code broker.rack}
      */
     public record Brokers(String datacenter, String block, int count, int firstId, String version, int racks) {
 
@@ -75,7 +80,7 @@ public record KafkaLayout(
         }
     }
 
-    /** A new cluster of the lab's usual version, with node ids from 1. */
+    /** Returns the layout of a new cluster with the default version and node ids from 1. */
     public static KafkaLayout first(String cluster, String datacenter, String block, int brokers) {
         return new KafkaLayout(
                 new ClusterName(cluster),
@@ -84,7 +89,10 @@ public record KafkaLayout(
                 Map.of());
     }
 
-    /** Further nodes of this cluster in another datacenter, with node ids a hundred higher, which join as observers. */
+    /**
+     * Returns the layout of additional nodes in another datacenter. Their node ids are 100 higher, and they join the
+     * quorum as observers.
+     */
     public KafkaLayout beside(String datacenter, String block, int count) {
         Brokers others =
                 new Brokers(datacenter, block, count, brokers.firstId() + FIRST_ID_APART, brokers.version(), count);
@@ -96,9 +104,9 @@ public record KafkaLayout(
     }
 
     /**
-     * The same nodes as brokers of a cluster that keeps its metadata in ZooKeeper, in the last release that can.
+     * Returns the same nodes as brokers in ZooKeeper mode, using the last Kafka release that supports it.
      *
-     * @param connect {@code address:port,…/chroot}
+     * @param connectString the value of {@code zookeeper.connect}, in the form {@code address:port,…/chroot}
      */
     public KafkaLayout onZooKeeper(String connect) {
         Brokers old = new Brokers(
@@ -113,19 +121,19 @@ public record KafkaLayout(
         return new KafkaLayout(cluster, old, List.of(), all);
     }
 
-    /** The same nodes in two availability zones, in turn. */
+    /** Returns the same nodes, alternating between two availability zones. */
     public KafkaLayout inTwoZones() {
         Brokers zoned = new Brokers(
                 brokers.datacenter(), brokers.block(), brokers.count(), brokers.firstId(), brokers.version(), 2);
         return new KafkaLayout(cluster, zoned, controllers, settings);
     }
 
-    /** The same nodes as controllers that are no brokers. */
+    /** Returns the same nodes as dedicated controllers. */
     public KafkaLayout asControllers() {
         return withRoles("controller", controllers);
     }
 
-    /** The same nodes as brokers that are no controllers: those are the cluster's. */
+    /** Returns the same nodes as dedicated brokers that use the given layout's controllers. */
     public KafkaLayout ledBy(KafkaLayout quorum) {
         return withRoles("broker", quorum.controllerEndpoints());
     }
@@ -136,7 +144,7 @@ public record KafkaLayout(
         return new KafkaLayout(cluster, brokers, quorum, all);
     }
 
-    /** The same nodes, with JMX on each one's own address. */
+    /** Returns the same nodes with JMX enabled on each node's own address. */
     public KafkaLayout withJmx() {
         Map<String, String> all = new TreeMap<>(settings);
         all.put(KafkaSettings.JMX_PORT, Integer.toString(LoopbackDaemon.JMX_PORT));
@@ -147,7 +155,9 @@ public record KafkaLayout(
         return settings.containsKey(KafkaSettings.JMX_PORT);
     }
 
-    /** The same nodes with a quorum whose voters stand in their files, as they all were before 3.9. */
+    /**
+     * Returns the same nodes with a static quorum, whose voters are listed in the configuration as before Kafka 3.9.
+     */
     public KafkaLayout withStaticQuorum() {
         Map<String, String> all = new TreeMap<>(settings);
         all.put(
@@ -163,7 +173,7 @@ public record KafkaLayout(
         return brokers.addresses();
     }
 
-    /** As clients are configured with it. */
+    /** Returns the value of {@code bootstrap.servers} for clients. */
     public String bootstrapServers() {
         return addresses().stream()
                 .map(address -> new Endpoint(address, KafkaKind.BROKER_PORT).toString())
@@ -202,7 +212,8 @@ public record KafkaLayout(
     private void addQuorum(Map<String, String> all) {
         all.putIfAbsent(KafkaSettings.CLUSTER_ID, KafkaId.derivedFrom(cluster.value()));
         all.putIfAbsent(KafkaSettings.ROLES, KafkaSettings.BOTH_ROLES);
-        // Its own controllers too: they are the only ones left when it restarts after the others have gone.
+        // Include this layout's own controllers, because only they remain if a node restarts after the others are
+        // retired.
         all.putIfAbsent(
                 KafkaSettings.BOOTSTRAP_CONTROLLERS,
                 Stream.concat(controllers.stream(), isLed() ? Stream.empty() : controllerEndpoints().stream())

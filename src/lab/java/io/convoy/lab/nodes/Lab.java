@@ -13,8 +13,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * A lab that this process owns: it ends every node in the lab's directory when it closes, whoever started the node, also
- * on Ctrl-C. Should it be killed, the next owner of any lab with the same home ends what it left.
+ * A lab that this process owns. Closing it, or pressing Ctrl-C, kills every node in the lab's directory, regardless of
+ * which process started the node. If the owner is killed, the next process that opens a lab with the same home kills
+ * the leftover nodes.
  */
 public final class Lab implements AutoCloseable {
 
@@ -30,7 +31,10 @@ public final class Lab implements AutoCloseable {
         this.atExit = new Thread(this::endNodes, "lab-end");
     }
 
-    /** Takes the lab over, ending what dead owners left; throws {@link LabException} while another owner lives. */
+    /**
+     * Takes ownership of a lab and kills the nodes that dead owners left. Throws {@link LabException} if another owner
+     * is alive.
+     */
     public static Lab open(LabHome home, Path root) {
         LabDirectory directory = new LabDirectory(root);
         LabRegister register = new LabRegister(home);
@@ -60,17 +64,24 @@ public final class Lab implements AutoCloseable {
         return directory;
     }
 
-    /** Describes a cluster's nodes and starts none. Orders without an address get one; data of an earlier run is used again. */
+    /**
+     * Defines a Cassandra cluster's nodes without starting them. Orders without an address are assigned one, and data
+     * from an earlier run is reused.
+     */
     public LabCluster cassandra(ClusterName name, List<NodeOrder> orders) {
         return cluster(name, orders);
     }
 
-    /** As {@link #cassandra}, for brokers and controllers. */
+    /**
+     * Defines a Kafka cluster's brokers and controllers without starting them, like {@link #defineCassandraCluster}.
+     */
     public LabCluster kafka(ClusterName name, List<NodeOrder> orders) {
         return cluster(name, orders);
     }
 
-    /** The servers of a ZooKeeper ensemble; its name is that of the cluster in whose directory they are kept. */
+    /**
+     * Defines the servers of a ZooKeeper ensemble. The name is that of the cluster in whose directory they are stored.
+     */
     public LabCluster zookeeper(ClusterName name, List<NodeOrder> orders) {
         return cluster(name, orders);
     }
@@ -80,17 +91,17 @@ public final class Lab implements AutoCloseable {
                 name, home, orders.stream().map(directory::nodeFor).toList());
     }
 
-    /** A provisioner of nodes in this lab; one in another process with the same directory does as well. */
+    /** Returns a provisioner for this lab. A provisioner in another process with the same directory is equivalent. */
     public LabProvisioner provisioner() {
         return new LabProvisioner(home, directory.root());
     }
 
-    /** Ends every node and deletes all that the lab has. */
+    /** Kills every node and deletes its files. */
     public void clear() {
         directory.nodes().forEach(LabNode::retire);
     }
 
-    /** Ends every node; data stays. */
+    /** Kills every node and gives up ownership. The nodes' data is kept. */
     @Override
     public void close() {
         endNodes();
@@ -103,10 +114,12 @@ public final class Lab implements AutoCloseable {
         endNodes(directory);
     }
 
-    /** All at once and hard: a server's own way takes several seconds a node, and the lab's data is of no value. */
+    /**
+     * Kills all nodes in parallel. A graceful shutdown takes several seconds per node, and the lab's data has no value.
+     */
     static void endNodes(LabDirectory directory) {
         directory.nodes().parallelStream().filter(LabNode::isRunning).forEach(node -> {
-            LOG.infof("Ending %s", node);
+            LOG.infof("Killing %s", node);
             node.process().kill();
         });
     }

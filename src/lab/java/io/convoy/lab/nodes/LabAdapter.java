@@ -8,7 +8,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Offers the lab to a server as one more provisioner. */
+/** Registers the lab as the provisioner named {@code lab} in a Convoy server. */
 @Dependent
 class LabAdapter {
 

@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Nodes of one cluster in a lab that start together. */
+/** The nodes of one lab cluster, which are started together. */
 public final class LabCluster {
 
-    /** The Cassandra that labs run where nothing else is asked for. */
+    /** The Cassandra version that labs run by default. */
     public static final String USUAL_VERSION = "5.0.9";
 
     /**
-     * For Cassandra nodes that are never killed: they do not flush a dozen tables at each change of the schema, which is most of what
-     * a small node does.
+     * Settings that stop Cassandra from flushing a dozen tables at each schema change, which is most of a small node's
+     * work. Use them only for nodes that are never killed.
      */
     public static final Map<String, String> NEVER_KILLED =
             Map.of("-Dcassandra.test.flush_local_schema_changes", "false");
@@ -55,7 +55,7 @@ public final class LabCluster {
         return nodes.stream().map(LabNode::address).toList();
     }
 
-    /** Starts all nodes at once and waits until each serves and has found all the others. */
+    /** Starts all nodes in parallel and waits until each serves clients and sees all the others. */
     public void start() {
         ServerSoftware software = software();
         nodes.forEach(node -> node.start(software));
@@ -71,7 +71,7 @@ public final class LabCluster {
         }
     }
 
-    /** Starts one node on the data that it has and waits until it is ready. */
+    /** Starts one node with its existing data and waits until it is ready. */
     public void start(LabNode node) {
         node.start(software());
         node.awaitReady(START_LIMIT);

@@ -18,14 +18,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of one lab, {@code <root>/<cluster>/<node>}: whoever has this directory can manage the lab's nodes. */
+/**
+ * The directory of one lab, laid out as {@code <root>/<cluster>/<node>}. Any process with access to it can manage the
+ * lab's nodes.
+ */
 public record LabDirectory(Path root) {
 
     public LabDirectory {
         root = root.toAbsolutePath().normalize();
     }
 
-    /** Every node that has a directory, running or not, ordered by cluster and name. */
+    /** Returns every node that has a directory, running or not, ordered by cluster and name. */
     public List<LabNode> nodes() {
         return children(root)
                 .flatMap(LabDirectory::children)
@@ -37,7 +40,10 @@ public record LabDirectory(Path root) {
         return known(directory(cluster, name));
     }
 
-    /** The node as it is known here, else as ordered, with an address from its cluster's loopback block. */
+    /**
+     * Stores and returns the node for an order. A known node keeps its address. A new node gets the ordered address, or
+     * else one from its cluster's loopback block.
+     */
     LabNode nodeFor(NodeOrder order) {
         NodeDirectory directory = directory(order.cluster().value(), order.node());
         return FileGuard.holding(root.resolve("addresses"), () -> remember(order, directory));
@@ -52,10 +58,10 @@ public record LabDirectory(Path root) {
         return new LabNode(description, directory);
     }
 
-    /** What every node of a cluster has unless its order says otherwise, as a team's machine image would give it. */
+    /** The default settings of a cluster's nodes, which an order can override. They model a team's machine image. */
     record Image(Map<String, String> settings) {}
 
-    /** Gives these settings to each node of the cluster that is made from now on, by whichever process. */
+    /** Sets the default settings for every node of the cluster that any process creates from now on. */
     public void configure(ClusterName cluster, Map<String, String> settings) {
         StoredFile.replace(image(cluster), new Image(settings));
     }

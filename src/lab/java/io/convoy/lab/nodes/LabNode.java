@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** One node of a lab, whoever started it. It keeps no state of its own: any process may hold one. */
+/**
+ * A handle to one node of a lab. All state is on disk, so any process can hold a handle, regardless of which process
+ * started the node.
+ */
 public final class LabNode {
 
     private static final Logger LOG = Logger.getLogger(LabNode.class);
@@ -55,7 +58,7 @@ public final class LabNode {
         return process;
     }
 
-    /** The process id, while it runs or is frozen. */
+    /** Returns the process id while the process is running or suspended. */
     public Optional<Long> pid() {
         return process.find().map(ProcessHandle::pid);
     }
@@ -64,22 +67,25 @@ public final class LabNode {
         return process.isAlive();
     }
 
-    /** Serves clients and is a full member of its cluster. */
+    /** Returns whether the node serves clients and is a full member of its cluster. */
     public boolean isReady() {
         return isRunning() && look.isReady();
     }
 
-    /** What it still does before it is there, for people; empty once there is nothing to wait for. */
+    /** Describes what the node is still doing during startup, or returns empty once there is nothing to wait for. */
     Optional<String> comingUp() {
         return look.comingUp();
     }
 
-    /** Launches the node on the data that it has, unless it runs; returns before it is ready. */
+    /** Launches the node with its existing data unless it is running. The method returns before the node is ready. */
     public void start(ServerSoftware software) {
         FileGuard.holding(directory.path(), () -> start(software, 1));
     }
 
-    /** As {@link #start(ServerSoftware)}, for a caller that holds the node's guard. */
+    /**
+     * Launches the node like {@link #start(ServerSoftware)}, for a caller that already holds the lock on the node's
+     * directory.
+     */
     void start(ServerSoftware software, int attempt) {
         if (process.isAlive()) {
             return;
@@ -92,7 +98,10 @@ public final class LabNode {
         LOG.infof("Started %s on %s as process %s", directory.label(), address(), started.pid());
     }
 
-    /** Waits until the node is ready; fails with its last words when it died, and at the limit. */
+    /**
+     * Waits until the node is ready. If the node dies or the timeout expires, the exception includes the end of its
+     * log.
+     */
     public void awaitReady(Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!look.isReady()) {
@@ -113,7 +122,9 @@ public final class LabNode {
         process.noteReady();
     }
 
-    /** Ends the node in its software's own way, which tells its peers; hard after ten seconds. Data stays. */
+    /**
+     * Shuts the node down gracefully, so that its peers are notified, and kills it after ten seconds. Its data is kept.
+     */
     public void stop() {
         process.terminate();
         if (!process.endsWithin(POLITE_END)) {
@@ -121,12 +132,12 @@ public final class LabNode {
         }
     }
 
-    /** Ends the node as a lost machine would. Data stays. */
+    /** Kills the node, as a machine failure would. Its data is kept. */
     public void kill() {
         process.crash();
     }
 
-    /** The process stands still: connections open, no answers. */
+    /** Suspends the process. Its connections stay open, but it does not respond. */
     public void freeze() {
         process.freeze();
     }
@@ -135,7 +146,7 @@ public final class LabNode {
         process.thaw();
     }
 
-    /** Ends the node and deletes all that it had. */
+    /** Kills the node and deletes its files. */
     public void retire() {
         FileGuard.holding(directory.path(), this::endAndDelete);
     }

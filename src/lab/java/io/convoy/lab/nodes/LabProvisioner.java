@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes nodes as processes on loopback addresses. What it knows stands in the lab's directory, so another process, or the
- * next after a crash, goes on where this one stopped.
+ * Provisions nodes as local processes on loopback addresses. Its state is in the lab's directory, so another process
+ * can continue its work, for example after a crash.
  */
 public final class LabProvisioner implements Provisioner {
 
@@ -67,7 +67,7 @@ public final class LabProvisioner implements Provisioner {
         try {
             return provide(directory.nodeFor(order), prepared.join());
         } catch (CompletionException e) {
-            // The next call tries again.
+            // Forget the failure, so that the next call tries again.
             software.remove(release, prepared);
             return new ProvisionState.Failed(release + " is not to be had: " + e.getMessage());
         } catch (LabException e) {
@@ -75,7 +75,10 @@ public final class LabProvisioner implements Provisioner {
         }
     }
 
-    /** What has been fetched before takes a moment only, and whoever is sent away comes back seconds later. */
+    /**
+     * Waits briefly for the software. Cached software is ready almost at once, whereas the caller's next poll comes
+     * only seconds later.
+     */
     private static boolean isDoneSoon(CompletableFuture<ServerSoftware> prepared) {
         return prepared.handle((done, failure) -> true)
                 .completeOnTimeout(false, AT_HAND.toMillis(), TimeUnit.MILLISECONDS)
@@ -109,7 +112,9 @@ public final class LabProvisioner implements Provisioner {
         return look(order);
     }
 
-    /** Politely at first, so that its peers learn of it at once; hard when it takes too long. */
+    /**
+     * Requests a graceful shutdown, so that the node's peers notice at once, and kills the node if that takes too long.
+     */
     private void endPolitely(LabNode node) {
         long now = System.nanoTime();
         Path key = node.directory().path();
@@ -122,7 +127,7 @@ public final class LabProvisioner implements Provisioner {
         }
     }
 
-    /** A server that runs is stopped first, so that its peers learn of it at once. */
+    /** Deletes a node. A running node is first stopped gracefully, so that its peers notice at once. */
     @Override
     public ProvisionState retire(NodeOrder order) {
         Optional<LabNode> node = directory.node(order.cluster().value(), order.node());

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Remembers where owned labs are, so that the next owner of any lab finds what a killed one left running. */
+/**
+ * Records the directories of owned labs, so that the next owner of any lab can find the nodes that a killed owner left
+ * running.
+ */
 final class LabRegister {
 
     private static final Logger LOG = Logger.getLogger(LabRegister.class);
@@ -31,7 +34,7 @@ final class LabRegister {
         StoredFile.deleteTree(entry(directory));
     }
 
-    /** Ends the nodes of every lab whose owner is dead. A lab that nobody ever owned is left alone. */
+    /** Kills the nodes of every lab whose owner is dead. A lab that never had an owner is left alone. */
     void sweep() {
         for (Path entry : entries()) {
             StoredFile.read(entry).map(Path::of).map(LabDirectory::new).ifPresent(this::sweep);
@@ -43,7 +46,7 @@ final class LabRegister {
                 .filter(owner -> !owner.isAlive())
                 .isPresent();
         if (abandoned) {
-            LOG.infof("The owner of the lab in %s is gone: ending what it left", directory.root());
+            LOG.infof("The owner of the lab in %s is dead; killing its nodes", directory.root());
             Lab.endNodes(directory);
             StoredFile.deleteTree(directory.owner());
             remove(directory);

@@ -20,18 +20,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The process of one node, found again by whoever looks into the node's directory. A launch goes so:
+ * Manages the server process of one node, which any process can find through the node's directory. A launch has four
+ * steps:
  *
  * <ol>
- *   <li>an earlier launch that never told its process id is voided, by writing that file in its place;
- *   <li>the intent, a {@link Launch} with a random id, is written;
- *   <li>a shell is forked that links its own process id into place, or gives up if that launch was voided, and then becomes
- *       the server by {@code exec};
- *   <li>id and start time go into the launch's record.
+ * <li>An earlier launch that never wrote its pid is cancelled by creating its pid file.
+ * <li>A {@link ServerLaunch} with a random id is stored as the intent.
+ * <li>A forked shell links its own pid file into place, or exits if the launch was cancelled, and then replaces itself
+ * with the server by {@code exec}.
+ * <li>The pid and start time are added to the stored launch.
  * </ol>
  *
- * Whoever is killed in between, at most one server runs for the node, and it is found. Callers hold the node's {@link
- * io.convoy.lab.files.FileGuard} when they launch.
+ * <p>Whichever process is killed between these steps, at most one server runs for the node, and it can be found.
+ * Callers must hold the {@link io.convoy.lab.files.PathLocks} lock on the node's directory while launching.
  */
 final class ServerProcess {
 
@@ -39,7 +40,7 @@ final class ServerProcess {
     private static final Duration END_LIMIT = Duration.ofMinutes(2);
     private static final long LOOK_AGAIN_MILLIS = 20;
 
-    // $0 is the launch's mark. ln is atomic and refuses to replace, so a voided launch stays void.
+    // $0 is the launch's marker. ln is atomic and never replaces a file, so a cancelled launch stays cancelled.
     private static final String TELL_PROCESS_ID_THEN_EXEC =
             "echo $$ > \"$1.$$\" && ln \"$1.$$\" \"$1\" && rm \"$1.$$\" || exit 75; shift; exec \"$@\"";
 
@@ -51,12 +52,12 @@ final class ServerProcess {
         this.record = new LaunchRecord(directory);
     }
 
-    /** The node's last launch, with its process if that is known by now. */
+    /** Returns the node's last launch, including its process if the pid is known by now. */
     Optional<Launch> launch() {
         return record.last();
     }
 
-    /** The living process, also a frozen one. */
+    /** Returns the server process if it is running or suspended. */
     Optional<ProcessHandle> find() {
         return launch().flatMap(Launch::knownProcess).flatMap(RecordedProcess::find);
     }
@@ -65,7 +66,7 @@ final class ServerProcess {
         return find().isPresent();
     }
 
-    /** Starts the server and returns as soon as it is a process of its own. */
+    /** Starts the server unless it is running, and returns as soon as its process exists. */
     ProcessHandle start(ServerCommand command, int attempt) {
         Optional<ProcessHandle> running = find();
         if (running.isPresent()) {
@@ -81,15 +82,15 @@ final class ServerProcess {
 
     private Process fork(Launch launch, ServerCommand command) {
         List<String> words = new ArrayList<>();
-        // In a session of its own: Ctrl-C in a terminal reaches whoever owns the
-        // lab, who then ends the servers in order.
+        // With a separate session, Ctrl-C in a terminal reaches only the lab's owner, which then stops the servers
+        // itself.
         findSetsid().ifPresent(words::add);
         words.addAll(List.of("/bin/sh", "-c", TELL_PROCESS_ID_THEN_EXEC, launch.mark()));
         words.add(directory.processIdOf(launch).toString());
         words.addAll(command.java());
         words.add("-D" + launch.mark());
         words.addAll(command.afterMark());
-        // Files, not pipes: a pipe would break, and stop the server, when its starter dies.
+        // Redirect to files, because a pipe would break and stop the server when its launcher dies.
         ProcessBuilder builder = new ProcessBuilder(words)
                 .directory(directory.path().toFile())
                 .redirectInput(new File("/dev/null"))
@@ -135,19 +136,19 @@ final class ServerProcess {
         record.noteReady();
     }
 
-    /** Asks the server to end in its own way. */
+    /** Requests a graceful shutdown without waiting for it. */
     void terminate() {
         record.noteStopAsked();
         find().ifPresent(ProcessHandle::destroy);
     }
 
-    /** Ends the process hard and waits until it is gone. */
+    /** Records that a stop was requested, kills the process and waits until it has exited. */
     void kill() {
         record.noteStopAsked();
         crash();
     }
 
-    /** Ends the process hard as an accident would: nobody asked for it. */
+    /** Kills the process without recording a stop request, which simulates a crash. */
     void crash() {
         launch().ifPresent(record::settle);
         find().ifPresent(ProcessHandle::destroyForcibly);

@@ -9,10 +9,10 @@ import io.convoy.lab.software.ServerLibrary;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.Optional;
 
-/** One version of one kind of server. */
+/** One version of one kind of lab server, such as Cassandra 5.0.9. */
 record ServerRelease(ServerKind kind, String version) {
 
-    /** Fetches the jars and makes the class archive, where this has not been done before; takes up to a minute then. */
+    /** Fetches the jars and creates the class archive unless they are cached. The first call can take a minute. */
     ServerSoftware prepare(LabHome home) {
         ServerJars jars =
                 new ServerLibrary(home).jars(kind.artifact(version)).after(LauncherJar.in(home, kind.launcher()));

@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Orders for the voters of one ZooKeeper ensemble, numbered from 1.
+ * Builds the node orders for the voters of one ZooKeeper ensemble, whose ids count from 1.
  *
- * @param block the first three parts of their addresses, for example {@code 127.31.1}; they are {@code .1, .2 …}
- * @param further keys of {@code zoo.cfg} that all have
+ * @param addressPrefix the first three octets of the addresses, for example {@code 127.31.1}; the last octet is the
+ *     server id
+ * @param extraSettings additional {@code zoo.cfg} settings for every server
  */
 public record ZooKeeperLayout(
         ClusterName cluster, String datacenter, String block, int servers, Map<String, String> further) {

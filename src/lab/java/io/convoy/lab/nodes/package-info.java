@@ -1,4 +1,4 @@
-/** Starts, finds and ends the nodes of a lab. Its doors are {@link Lab} and {@link LabCluster}. */
+/** Starts, finds and stops the nodes of a lab. The entry points are {@link Lab} and {@link LabCluster}. */
 @NullMarked
 package io.convoy.lab.nodes;
 

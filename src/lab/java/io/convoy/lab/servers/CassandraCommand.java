@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The command line of one Cassandra node. */
+/** Builds the command line of one Cassandra node in the lab. */
 final class CassandraCommand {
 
     private static final String MAIN_CLASS = "org.apache.cassandra.service.CassandraDaemon";
@@ -32,7 +32,7 @@ final class CassandraCommand {
             "jdk.compiler/com.sun.tools.javac.file",
             "jdk.attach/sun.tools.attach");
 
-    // What 5.0's own jvm17-server.options opens, and the rest that 4.1 needs on Java 17.
+    // The packages that Cassandra 5.0's jvm17-server.options opens, plus those that 4.1 needs on Java 17.
     private static final List<String> OPENS = List.of(
             "java.base/java.io",
             "java.base/java.lang",
@@ -57,7 +57,10 @@ final class CassandraCommand {
 
     private CassandraCommand() {}
 
-    /** Writes the node's argument file too: the class path would make the command line too long to be recognised by. */
+    /**
+     * Writes the node's JVM argument file and returns its command. With the class path inline, the command line would
+     * be too long to identify the process by.
+     */
     static ServerCommand of(
             NodeDescription node, NodeDirectory directory, ServerSoftware software, List<String> sharing) {
         CassandraFiles files = new CassandraFiles(directory);
@@ -86,7 +89,10 @@ final class CassandraCommand {
         return ArgumentFile.of(arguments);
     }
 
-    /** Cassandra 4.1 measures objects by a library that Java 17 lets do so as an agent only. */
+    /**
+     * Returns the options that load jamm as a Java agent. Cassandra 4.1 measures objects with jamm, which works on Java
+     * 17 only as an agent.
+     */
     private static List<String> agents(ServerSoftware software) {
         return software.jars().jars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("jamm-0.3"))
@@ -122,18 +128,18 @@ final class CassandraCommand {
                 "cassandra-foreground=yes",
                 "cassandra.skip_wait_for_gossip_to_settle=0",
                 "cassandra.ring_delay_ms=2000",
-                // Twice the ring delay if unset. A peer that is still starting would then be forgotten after one silent
-                // second, together with the version that it speaks, and get no schema change any more.
+                // The default is twice the ring delay. A peer that is still starting would then be evicted after one
+                // silent second, lose its recorded messaging version, and receive no more schema changes.
                 "cassandra.gossip_quarantine_delay_ms=20000",
                 "cassandra.superuser_setup_delay_ms=0",
                 "cassandra.consistent.rangemovement=false",
-                // Three seconds of each start, to learn the size of a row to the byte.
+                // By default, measuring the exact row overhead adds three seconds to each start.
                 "cassandra.memtable_row_overhead_computation_step=100",
-                // A thread reads the clock so often; every 2 ms if unset.
+                // This is how often a background thread reads the clock. The default is every 2 ms.
                 "cassandra.approximate_time_precision_ms=50",
-                // A tenth of a second for each connection if unset.
+                // The default bcrypt cost takes 100 ms per connection.
                 "cassandra.auth_bcrypt_gensalt_log2_rounds=4",
-                // Processes are killed here, but the machine does not lose power.
+                // The lab kills processes, but the machine never loses power, so fsync is unnecessary.
                 "cassandra.skip_sync=true",
                 "cassandra.shutdown_announce_in_ms=100",
                 "cassandra.batchlog.replay_timeout_in_ms=1000");
@@ -144,7 +150,7 @@ final class CassandraCommand {
     }
 
     private static URI url(Path file) {
-        // file:/… is not enough for Cassandra's loader of rackdc properties; it wants file:///…
+        // Cassandra's loader for rackdc properties requires file:/// and rejects file:/.
         return URI.create("file://" + file.toUri().getRawPath());
     }
 }

@@ -14,17 +14,19 @@ import javax.management.RuntimeMBeanException;
 import javax.management.remote.JMXConnector;
 import org.jspecify.annotations.Nullable;
 
-/** What a running Cassandra is told to do by its JMX. Each call takes as long as the node works on it. */
+/**
+ * Invokes JMX operations on a Cassandra node of the lab. Each call blocks until the node has finished the operation.
+ */
 public record CassandraControl(String address) {
 
     private static final String DYNAMIC_SNITCH = "org.apache.cassandra.db:type=DynamicEndpointSnitch";
 
-    /** Streams what the node owns from a datacenter; from any node where none is named. */
+    /** Streams the node's ranges from a source datacenter, or from any node if the argument is null. */
     public void rebuild(@Nullable String sourceDatacenter) {
         invoke("rebuild", String.class, sourceDatacenter);
     }
 
-    /** Hands the node's data to the others, though a keyspace then has fewer nodes than copies, and leaves the ring. */
+    /** Decommissions the node, even if that leaves a keyspace with fewer nodes than replicas. */
     public void decommission() {
         invoke("decommission", boolean.class, true);
     }

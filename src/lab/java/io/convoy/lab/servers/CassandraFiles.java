@@ -5,7 +5,7 @@ import io.convoy.lab.files.NodeDirectory;
 import io.convoy.lab.files.StoredFile;
 import java.nio.file.Path;
 
-/** The configuration files of one Cassandra node, written anew before each start. */
+/** The configuration files of one Cassandra node in the lab, which are rewritten before each start. */
 record CassandraFiles(NodeDirectory directory) {
 
     Path yaml() {

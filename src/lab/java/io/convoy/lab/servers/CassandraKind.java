@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Apache Cassandra. */
+/** Defines how the lab runs Apache Cassandra. */
 public record CassandraKind() implements ServerKind {
 
     public static final int NATIVE_PORT = 9042;
@@ -68,10 +68,10 @@ public record CassandraKind() implements ServerKind {
         return new CassandraLook(node.address());
     }
 
-    /** They, and those of their seeds that run, have each other up in their rings and agree on a schema. */
+    /** Checks that the nodes and their running seeds see each other as live ring members and agree on the schema. */
     @Override
     public Optional<String> apart(List<NodeDescription> nodes) {
-        // A new node is ready seconds before its first gossip: only its settings tell whom it is going to meet.
+        // A new node is ready seconds before its first gossip round, so only its settings show which peers to expect.
         Stream<String> seeds = nodes.stream()
                 .flatMap(node -> contacts(node.settings()).stream())
                 .distinct()
@@ -95,7 +95,8 @@ public record CassandraKind() implements ServerKind {
         return new CassandraLook(address).storageService("SchemaVersion").orElse("unknown");
     }
 
-    // Gossip calls a node live before its tokens are known; until then its datacenter cannot be given replicas.
+    // Gossip reports a node as live before its tokens are known. Until they are, its datacenter cannot be given
+    // replicas.
     private static Set<String> liveMembers(String address) {
         Set<String> live = liveNodes(address);
         return new CassandraLook(address)

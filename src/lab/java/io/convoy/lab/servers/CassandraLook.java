@@ -22,16 +22,19 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.rmi.RMIConnector;
 import javax.management.remote.rmi.RMIServer;
 
-/** Looks at a running Cassandra from outside, never for longer than a few seconds. */
+/** Reads the state of a Cassandra node in the lab through JMX. Every read times out after a few seconds. */
 public final class CassandraLook implements ServerLook {
 
     private static final int JMX_LIMIT_SECONDS = 4;
-    /** One that gives up at its start, as when no seed answers in time, drains itself before it ends. */
+    /**
+     * The operation modes of a node that is starting. They include draining, because a node drains before it exits if
+     * its start fails, for example when no seed responds.
+     */
     private static final Set<String> COMING_UP = Set.of("STARTING", "JOINING", "DRAINING", "DRAINED");
 
     static final String STORAGE_SERVICE = "org.apache.cassandra.db:type=StorageService";
 
-    // A frozen node accepts a connection and never answers, and JMX knows no limit of its own.
+    // JMX has no timeout, and a suspended node accepts connections without responding, so reads run on other threads.
     private static final ExecutorService PATIENCE = Executors.newCachedThreadPool(CassandraLook::daemon);
 
     private final String address;
@@ -62,12 +65,12 @@ public final class CassandraLook implements ServerLook {
                 .map(word -> "Its mode is " + word);
     }
 
-    /** {@code STARTING, JOINING, NORMAL, LEAVING, DECOMMISSIONED, DRAINED …}; empty while JMX does not answer. */
+    /** Returns the operation mode, such as {@code STARTING} or {@code NORMAL}, or empty if JMX does not respond. */
     public Optional<String> operationMode() {
         return storageService("OperationMode").map(Object::toString);
     }
 
-    /** An attribute of the StorageService; empty while JMX does not answer. */
+    /** Returns an attribute of the StorageService MBean, or empty if JMX does not respond. */
     public Optional<Object> storageService(String attribute) {
         if (!answers(LoopbackDaemon.JMX_PORT)) {
             return Optional.empty();
@@ -89,7 +92,7 @@ public final class CassandraLook implements ServerLook {
         }
     }
 
-    // By the registry, not by a URL with JNDI in it, which Quarkus switches off.
+    // This uses the RMI registry directly, because Quarkus disables the JNDI lookup that a JMX URL needs.
     static JMXConnector connect(String address) throws IOException, NotBoundException {
         RMIServer server = (RMIServer)
                 LocateRegistry.getRegistry(address, LoopbackDaemon.JMX_PORT).lookup("jmxrmi");

@@ -9,10 +9,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 
-/** A lab node's configuration: its order, rendered as for any operator, plus the lab's directories and its listed deviations. */
+/**
+ * Renders the configuration files of a Cassandra node in the lab. They are the files that any provisioner gets for the
+ * order, plus the lab's low-memory defaults.
+ */
 final class CassandraYaml {
 
-    /** These save memory or time on a machine that runs a dozen servers. An order's own value wins. */
+    /**
+     * Settings that save memory or time on a machine that runs a dozen servers. The order's own values take precedence.
+     */
     private static final Map<String, String> DEVIATIONS = Map.ofEntries(
             Map.entry("commitlog_segment_size", "4MiB"),
             Map.entry("commitlog_total_space", "64MiB"),
@@ -32,7 +37,10 @@ final class CassandraYaml {
 
     private CassandraYaml() {}
 
-    /** The text of each configuration file, by its name. The directories follow from {@code cassandra.storagedir}. */
+    /**
+     * Returns the content of each configuration file by file name. The data directories derive from {@code
+     * cassandra.storagedir}.
+     */
     static Map<String, String> render(NodeDescription node) {
         Map<String, String> settings = new TreeMap<>(DEVIATIONS);
         settings.putAll(node.settings());
@@ -42,7 +50,10 @@ final class CassandraYaml {
         return NodeFiles.of(node.toOrder(settings));
     }
 
-    /** A lab machine's secrets are those of its image, under keys such as {@code env:NAME}; never Convoy's own. */
+    /**
+     * Replaces secret references with values from the node's machine image, stored under keys such as {@code env:NAME}.
+     * Convoy's own secrets are never used.
+     */
     private static String resolveSecrets(NodeDescription node, String key, String value) {
         return Provisioning.SECRET_REFERENCE.matcher(value).replaceAll(reference -> {
             String secret = node.settings().get(reference.group(1));

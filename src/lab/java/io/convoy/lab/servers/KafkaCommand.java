@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How one Kafka node is configured and started. */
+/** Writes the configuration and builds the command line of one Kafka node in the lab. */
 record KafkaCommand(NodeDescription node, NodeDirectory directory, ServerSoftware software) {
 
     private static final int HEAP_MEBIBYTES = 224;
 
-    /** Writes the node's configuration and its argument file: the class path would make the command line too long. */
+    /**
+     * Writes the node's configuration and JVM argument file, and returns its command. The class path is too long for a
+     * command line.
+     */
     ServerCommand sharing(List<String> sharing) {
         Map<String, String> files = KafkaProperties.brokerFiles(node, directory);
         files.forEach(
@@ -27,7 +30,7 @@ record KafkaCommand(NodeDescription node, NodeDirectory directory, ServerSoftwar
         List<String> words = new ArrayList<>();
         words.add("@" + javaArguments());
         words.add(KafkaStarter.class.getName());
-        // A broker in ZooKeeper mode formats its storage by itself.
+        // A broker in ZooKeeper mode formats its own storage, so it is given a marker file that always exists.
         words.add((format.isPresent() ? formatted() : serverProperties()).toString());
         words.add(serverProperties().toString());
         format.ifPresent(arguments -> words.addAll(List.of(arguments.strip().split(" ", -1))));
@@ -38,7 +41,7 @@ record KafkaCommand(NodeDescription node, NodeDirectory directory, ServerSoftwar
         return directory.configuration().resolve("server.properties");
     }
 
-    /** The file that exists once the storage is formatted. */
+    /** Returns the path of the file that exists once the storage is formatted. */
     private Path formatted() {
         return Path.of(KafkaProperties.logDirectories(node, directory).split(",", -1)[0])
                 .resolve("meta.properties");

@@ -13,7 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Apache Kafka: with its own quorum (KRaft) brokers, controllers, or both in one process; brokers with ZooKeeper. */
+/**
+ * Defines how the lab runs Apache Kafka: KRaft brokers, controllers and combined nodes, and brokers in ZooKeeper mode.
+ */
 public record KafkaKind() implements ServerKind {
 
     public static final int BROKER_PORT = 9092;
@@ -81,7 +83,7 @@ public record KafkaKind() implements ServerKind {
         return KafkaLook.of(node);
     }
 
-    /** All brokers are registered in one cluster, whichever of them a client starts with. */
+    /** Checks that every broker reports all the given brokers as registered. */
     @Override
     public Optional<String> apart(List<NodeDescription> nodes) {
         List<KafkaLook> brokers =

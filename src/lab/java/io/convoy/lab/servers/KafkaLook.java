@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 
-/** Looks at a running Kafka node from outside. */
+/** Checks the state of a Kafka node in the lab over the network. */
 record KafkaLook(String address, int port, boolean isBroker) implements ServerLook {
 
     private static final Duration LIMIT = Duration.ofSeconds(4);
@@ -24,7 +24,10 @@ record KafkaLook(String address, int port, boolean isBroker) implements ServerLo
         return new KafkaLook(node.address(), settings.port(), settings.isBroker());
     }
 
-    /** A broker opens its port once it has read the cluster's metadata; clients get it when it is also registered. */
+    /**
+     * Returns whether the node's port is open and, for a broker, whether it is registered. A broker opens its port
+     * after loading the metadata, but clients find it only once it is registered.
+     */
     @Override
     public boolean isReady() {
         return comingUp().isEmpty() && (!isBroker || brokers().contains(address));
@@ -36,7 +39,10 @@ record KafkaLook(String address, int port, boolean isBroker) implements ServerLo
         return LoopbackAddresses.unanswered(endpoint);
     }
 
-    /** The addresses of all registered brokers, by the word of whichever the client asks; empty while none answers. */
+    /**
+     * Returns the addresses of all registered brokers according to whichever broker the admin client asks. The set is
+     * empty if none responds.
+     */
     Set<String> brokers() {
         Admin admin = new KafkaRoute(new Endpoint(address, port).toString()).admin(LIMIT);
         try {

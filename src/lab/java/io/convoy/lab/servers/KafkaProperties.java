@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class KafkaProperties {
 
-    /** They save memory and threads. An order's own value takes precedence. */
+    /** Settings that save memory and threads. The order's own values take precedence. */
     private static final Map<String, String> SMALL = Map.of(
             "background.threads", "2",
             "log.cleaner.dedupe.buffer.size", "2097152",
@@ -53,7 +53,7 @@ final class KafkaProperties {
     }
 
     private static Map<String, String> render(NodeDescription node, Map<String, String> settings) {
-        // All nodes share one machine, on which a node's own loopback address stands for all of its interfaces.
+        // All nodes share one machine, so a wildcard host is replaced by the node's own loopback address.
         for (String key : List.of(KafkaSettings.LISTENERS, "advertised.listeners")) {
             settings.computeIfPresent(
                     key, (unused, value) -> WILDCARD_HOST.matcher(value).replaceAll("://" + node.address() + ":"));
@@ -66,7 +66,10 @@ final class KafkaProperties {
         return files;
     }
 
-    /** The lab installs the files, so it is the one that replaces the references. */
+    /**
+     * Replaces secret references in a value. This is the task of the provisioner that installs the files, which here is
+     * the lab.
+     */
     private static String resolveSecrets(String value) {
         return Provisioning.SECRET_REFERENCE
                 .matcher(value)

@@ -15,13 +15,16 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * How a client of the lab reaches a Kafka cluster, as an application's configuration would say it.
+ * Creates the lab's clients for one Kafka cluster.
  *
- * @param bootstrapServers {@code address:port,…}
+ * @param bootstrapServers comma-separated {@code address:port} endpoints
  */
 public record KafkaRoute(String bootstrapServers) {
 
-    /** The lab's provisioner asks brokers on Convoy's behalf, and must not count as a client that still uses them. */
+    /**
+     * The client id of admin clients. The lab's provisioner queries brokers on Convoy's behalf and must not count as an
+     * application that still uses them.
+     */
     private static final String TOOL_CLIENT_ID = "convoy";
 
     public Admin admin(Duration limit) {
@@ -35,7 +38,7 @@ public record KafkaRoute(String bootstrapServers) {
                 millis)));
     }
 
-    /** One that neither loses nor doubles nor reorders what it sends. */
+    /** Creates an idempotent producer with {@code acks=all}, which neither loses, duplicates nor reorders records. */
     public Producer<byte[], byte[]> producer(Map<String, Object> further) {
         Map<String, Object> settings = with(further);
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -43,17 +46,17 @@ public record KafkaRoute(String bootstrapServers) {
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** A member of a group, which starts at the beginning where the group has committed nothing. */
+    /** Creates a consumer in a group. It starts at the earliest offset if the group has no committed offset. */
     public Consumer<byte[], byte[]> member(String group) {
         return consumer(Map.of(ConsumerConfig.GROUP_ID_CONFIG, group));
     }
 
-    /** A consumer of no group. */
+    /** Creates a consumer that belongs to no group. */
     public Consumer<byte[], byte[]> reader() {
         return consumer(Map.of());
     }
 
-    /** A consumer of no group that gets no record of a transaction that was withdrawn or is open. */
+    /** Creates a consumer that belongs to no group and skips the records of aborted and open transactions. */
     public Consumer<byte[], byte[]> committedReader() {
         return consumer(Map.of(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed"));
     }

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings of a Kafka node: keys of {@code server.properties}, two that its storage is formatted with, one for JMX, and Java
- * properties where the key starts with {@code -D}.
+ * The settings of a Kafka node in the lab. Besides {@code server.properties} keys, they include two keys for formatting
+ * the storage, the JMX port, and Java system properties for keys that start with {@code -D}.
  */
 public record KafkaSettings(Map<String, String> all) {
 
-    /** The cluster's id, for the storage. */
+    /** The key of the cluster id with which the storage is formatted. */
     public static final String CLUSTER_ID = "cluster.id";
 
     /**
-     * {@code id@address:port:directoryId,…} of the controllers that found the quorum. Without it a controller waits as an
-     * observer until somebody makes it a voter.
+     * The key of the controllers that form a new quorum, in the form {@code id@address:port:directoryId,…}. Without it,
+     * a controller remains an observer until it is added as a voter.
      */
     public static final String INITIAL_CONTROLLERS = "initial.controllers";
 
-    /** The port on which JMX listens, on the node's own address; without it nobody listens. */
+    /** The key of the JMX port on the node's own address. Without it, JMX is disabled. */
     public static final String JMX_PORT = "jmx.port";
 
     public static final String NODE_ID = "node.id";
@@ -32,16 +32,16 @@ public record KafkaSettings(Map<String, String> all) {
     public static final String VOTERS = "controller.quorum.voters";
     public static final String BOTH_ROLES = "broker,controller";
 
-    /** Where brokers find ZooKeeper; a node with this setting is a broker of a cluster without controllers of its own. */
+    /** The key of the ZooKeeper connect string. A node with this setting is a broker in ZooKeeper mode. */
     public static final String ZOOKEEPER = "zookeeper.connect";
 
-    /** One of the {@link #INITIAL_CONTROLLERS}, whose directory's id follows from its address. */
+    /** Formats one entry of {@link #INITIAL_CONTROLLERS}. The directory id is derived from the address. */
     public static String initialController(int nodeId, String address) {
         return "%d@%s:%s"
                 .formatted(nodeId, new Endpoint(address, KafkaKind.CONTROLLER_PORT), KafkaId.derivedFrom(address));
     }
 
-    /** Returns plain-text listeners on the usual ports for a node with these settings, of which its roles count. */
+    /** Returns the settings for plain-text listeners on the default ports, according to this node's roles. */
     public Map<String, String> plainListeners(String address) {
         List<String> listeners = new ArrayList<>();
         Map<String, String> settings = new TreeMap<>();
@@ -66,7 +66,7 @@ public record KafkaSettings(Map<String, String> all) {
         return all.getOrDefault(ROLES, "broker").contains(role);
     }
 
-    /** Returns the port on which the node shows that it is up: a broker's first listener, or a controller's. */
+    /** Returns the port of the node's first listener, which shows whether the node is up. */
     int port() {
         String first = all.getOrDefault(LISTENERS, ":" + all.get("port"))
                 .split(",", -1)[0]

@@ -19,21 +19,24 @@ import javax.management.remote.rmi.RMIConnectorServer;
 import javax.management.remote.rmi.RMIJRMPServerImpl;
 
 /**
- * The first class of a lab's Kafka process: formats the node's storage, unless that was done before, then becomes the
- * server. It runs without Convoy's class path, so it uses the JDK only and is one class without inner ones.
+ * The main class of a Kafka process in the lab. It formats the node's storage if necessary and then runs the server. It
+ * runs without Convoy's class path, so it must use only the JDK and have no nested classes.
  */
 public final class KafkaStarter {
 
     private KafkaStarter() {}
 
-    /** Takes the file that formatted storage has, the server's properties, and what else the storage tool is to be told. */
+    /**
+     * Starts Kafka. The arguments are the marker file of formatted storage, the server's properties file, and further
+     * arguments for the storage tool.
+     */
     public static void main(String[] arguments) throws Exception {
         String jmx = System.getProperty("convoy.jmx");
         if (jmx != null) {
             openJmx(jmx.replaceFirst(":.*", ""), Integer.parseInt(jmx.replaceFirst(".*:", "")));
         }
         try {
-            // The storage tool writes that file last, so half of a format is done again.
+            // The storage tool writes the marker file last, so an interrupted format is repeated.
             if (Files.notExists(Path.of(arguments[0]))) {
                 format(arguments[1], Arrays.asList(arguments).subList(2, arguments.length));
             }
@@ -45,7 +48,7 @@ public final class KafkaStarter {
         }
     }
 
-    /** As {@code LoopbackDaemon} does, and for the same reason: on the node's own address and nowhere else. */
+    /** Opens JMX only on the node's own address, for the reasons given in {@code LoopbackDaemon}. */
     @SuppressWarnings("BanJNDI")
     private static void openJmx(String address, int port) throws Exception {
         System.setProperty("java.rmi.server.hostname", address);

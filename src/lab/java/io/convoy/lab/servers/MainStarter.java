@@ -4,14 +4,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /**
- * The first class of a lab's ZooKeeper or MirrorMaker process, which becomes the server. It runs without Convoy's class path, so it
- * uses the JDK only.
+ * The main class of a ZooKeeper or MirrorMaker process in the lab, which delegates to the server's own main class. It
+ * runs without Convoy's class path, so it must use only the JDK.
  */
 public final class MainStarter {
 
     private MainStarter() {}
 
-    /** Takes the server's own main class, and what that one is to be told. */
+    /** Runs the main class that the first argument names, passing it the remaining arguments. */
     public static void main(String[] arguments) throws Exception {
         try {
             Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How one MirrorMaker is configured and started. */
+/** Writes the configuration and builds the command line of one MirrorMaker process in the lab. */
 record MirrorMakerCommand(NodeDescription node, NodeDirectory directory, ServerSoftware software) {
 
     private static final int HEAP_MEBIBYTES = 256;

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** MirrorMaker 2 in a process of its own, which copies topics from one Kafka cluster to another. */
+/**
+ * Defines how the lab runs MirrorMaker 2 as a dedicated process, which copies topics from one Kafka cluster to another.
+ */
 record MirrorMakerKind() implements ServerKind {
 
-    /** Where its nodes would talk to each other; it listens there as soon as it works. */
+    /** The port of the internal REST API, which MirrorMaker opens as soon as it is running. */
     static final int REST_PORT = 8083;
 
     @Override
@@ -46,7 +48,7 @@ record MirrorMakerKind() implements ServerKind {
         return List.of();
     }
 
-    /** It is nothing without two clusters. */
+    /** Returns empty, because MirrorMaker cannot run without two Kafka clusters. */
     @Override
     public Optional<Map<String, String>> alone(String address) {
         return Optional.empty();
@@ -63,7 +65,7 @@ record MirrorMakerKind() implements ServerKind {
         return new Listening(new Endpoint(node.address(), REST_PORT));
     }
 
-    /** Each works by itself. */
+    /** Returns empty, because the lab's MirrorMaker processes do not form a cluster. */
     @Override
     public Optional<String> apart(List<NodeDescription> nodes) {
         return Optional.empty();

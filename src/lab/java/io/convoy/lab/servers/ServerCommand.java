@@ -3,7 +3,14 @@ package io.convoy.lab.servers;
 import java.util.List;
 import java.util.Map;
 
-/** A server's command line, without the mark of its launch, and what to add to the environment. */
+/**
+ * The command that starts a lab server. It has two parts, because the launcher inserts a system property between them
+ * that identifies the launch.
+ *
+ * @param javaCommand the Java executable
+ * @param arguments the JVM options, main class and program arguments
+ * @param environment additional environment variables
+ */
 public record ServerCommand(List<String> java, List<String> afterMark, Map<String, String> environment) {
 
     public ServerCommand {

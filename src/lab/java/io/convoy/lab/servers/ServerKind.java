@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** All that a lab has to know of one software: where it comes from, how it is started, and when it is there. */
+/** Defines how the lab obtains, starts and checks one kind of server software. */
 public sealed interface ServerKind permits CassandraKind, KafkaKind, ZooKeeperKind, MirrorMakerKind {
 
     List<ServerKind> ALL = List.of(new CassandraKind(), new KafkaKind(), new ZooKeeperKind(), new MirrorMakerKind());
 
-    /** The kind that an order names by its software; empty where the lab does not run it. */
+    /** Returns the kind for an order's software name, or empty if the lab does not support it. */
     static Optional<ServerKind> find(String software) {
         return ALL.stream().filter(kind -> kind.software().equals(software)).findFirst();
     }
@@ -25,40 +25,46 @@ public sealed interface ServerKind permits CassandraKind, KafkaKind, ZooKeeperKi
                 .orElseThrow(() -> new LabException("This lab runs " + known() + ", not " + node.software()));
     }
 
-    /** For people: {@code cassandra, kafka, zookeeper, mirror-maker}. */
+    /** Returns the supported software names as a comma-separated list, for messages. */
     static String known() {
         return ALL.stream().map(ServerKind::software).collect(Collectors.joining(", "));
     }
 
-    /** As an order says it. */
+    /** Returns the software name that orders use, such as {@code cassandra}. */
     String software();
 
-    /** As people say it. */
+    /** Returns the product name for messages, such as {@code Cassandra}. */
     String title();
 
     ServerArtifact artifact(String version);
 
-    /** The class that becomes the server; it runs without Convoy's class path. */
+    /** Returns the main class of the server process, which runs without Convoy's class path. */
     Class<?> launcher();
 
-    /** Where a node listens, on its own address. */
+    /** Returns the ports on which a node listens at its own address. */
     List<Integer> ports();
 
-    /** The addresses by which a new node finds its cluster, beside which it is to be placed. */
+    /**
+     * Returns the addresses through which a new node finds its cluster. The node is assigned an address in the same
+     * block.
+     */
     List<String> contacts(Map<String, String> settings);
 
-    /** Settings of a node that is a cluster by itself, for an archive of its classes; empty where that does not pay. */
+    /**
+     * Returns the settings of a single-node cluster for creating a class archive, or empty if an archive is not
+     * worthwhile.
+     */
     Optional<Map<String, String>> alone(String address);
 
     /**
-     * Writes the node's configuration and says how to start it.
+     * Writes the node's configuration and returns the command that starts it.
      *
-     * @param sharing options by which its JVM uses an archive of classes, or makes one when it ends
+     * @param archiveOptions the JVM options that use a class archive, or that create one at exit
      */
     ServerCommand command(NodeDescription node, NodeDirectory directory, ServerSoftware software, List<String> sharing);
 
     ServerLook look(NodeDescription node);
 
-    /** Why nodes that are ready do not make one cluster yet; empty once they do. */
+    /** Explains why the given ready nodes do not yet form one cluster, or returns empty once they do. */
     Optional<String> apart(List<NodeDescription> nodes);
 }

@@ -2,12 +2,12 @@ package io.convoy.lab.servers;
 
 import java.util.Optional;
 
-/** Looks at a running server from outside, never for longer than a few seconds. */
+/** Checks the state of a lab server over the network. Every check times out after a few seconds. */
 public interface ServerLook {
 
-    /** Serves clients and is a full member of its cluster. */
+    /** Returns whether the server serves clients and is a full member of its cluster. */
     boolean isReady();
 
-    /** What it still does before it is there, for people; empty once there is nothing to wait for. */
+    /** Describes what the server is still doing during startup, or returns empty once there is nothing to wait for. */
     Optional<String> comingUp();
 }

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the owners of the demo's and the tests' source clusters have configured. New nodes get only what their orders say. */
+/**
+ * The Cassandra settings of the source clusters in the demo and the tests. Nodes that a migration adds get only the
+ * settings in their orders.
+ */
 public final class TestClusterSettings {
 
     private static final Map<String, String> SETTINGS = Map.ofEntries(
@@ -13,12 +16,13 @@ public final class TestClusterSettings {
             Map.entry("endpoint_snitch", "GossipingPropertyFileSnitch"),
             Map.entry("commitlog_sync", "periodic"),
             Map.entry("commitlog_sync_period", "10000ms"),
-            // The tokens are random: nodes that start together and allocate from an empty ring choose the same ones.
+            // Tokens are random, because nodes that start together and allocate from an empty ring would choose the
+            // same ones.
             Map.entry("num_tokens", "4"),
             Map.entry("auto_bootstrap", "false"),
             Map.entry("authenticator", "PasswordAuthenticator"),
             Map.entry("authorizer", "CassandraAuthorizer"),
-            // A busy machine is slow, not dead.
+            // Generous timeouts keep a busy test machine from being mistaken for a dead node.
             Map.entry("phi_convict_threshold", "12"),
             Map.entry("read_request_timeout", "15000ms"),
             Map.entry("range_request_timeout", "20000ms"),
@@ -27,7 +31,7 @@ public final class TestClusterSettings {
 
     private TestClusterSettings() {}
 
-    /** The settings of a node of a cluster with password authentication; the caller may change the map. */
+    /** Returns a mutable map of the settings for one node, with password authentication enabled. */
     public static Map<String, String> of(String clusterName, List<String> seeds) {
         Map<String, String> settings = new TreeMap<>(SETTINGS);
         settings.put("cluster_name", clusterName);

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How one ZooKeeper server is configured and started; its settings are keys of {@code zoo.cfg}. */
+/**
+ * Writes the configuration and builds the command line of one ZooKeeper server in the lab. The node's settings are
+ * {@code zoo.cfg} keys.
+ */
 record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSoftware software) {
 
     private static final int HEAP_MEBIBYTES = 48;
@@ -51,7 +54,7 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
         return directory.configuration().resolve("zoo.cfg");
     }
 
-    /** The order as it was given, with the data directory on this host. */
+    /** Returns the node's order with its data directories pointing into the lab. */
     private NodeOrder order() {
         if (!node.settings().containsKey(NodeOrder.NUMBER)) {
             throw new LabException("A ZooKeeper server's settings lack " + NodeOrder.NUMBER);
@@ -62,7 +65,10 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
         return node.toOrder(settings);
     }
 
-    /** An order replaces the whole configuration, including the dynamic files that ZooKeeper has written. */
+    /**
+     * Deletes the dynamic configuration files that ZooKeeper has written, because an order replaces the whole
+     * configuration.
+     */
     private void forgetReconfigurations() {
         try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(directory.configuration(), "zoo.cfg.*")) {
             for (Path leftover : leftovers) {

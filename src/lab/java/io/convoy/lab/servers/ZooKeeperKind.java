@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Apache ZooKeeper, the release that Kafka 3.9 brings along: a voter or an observer of an ensemble. */
+/** Defines how the lab runs a voter or observer of Apache ZooKeeper, in the release that ships with Kafka 3.9. */
 public record ZooKeeperKind() implements ServerKind {
 
     public static final String VERSION = "3.8.4";
@@ -60,13 +60,13 @@ public record ZooKeeperKind() implements ServerKind {
                 .toList();
     }
 
-    /** It starts in a second anyway. */
+    /** Returns empty, because ZooKeeper starts in a second even without a class archive. */
     @Override
     public Optional<Map<String, String>> alone(String address) {
         return Optional.empty();
     }
 
-    /** The value of a voter's {@code server.N}. */
+    /** Returns the value of the {@code server.N} setting for a voter. */
     public static String participant(String address) {
         return "%s:%d:%d:participant;%s"
                 .formatted(address, QUORUM_PORT, ELECTION_PORT, new Endpoint(address, CLIENT_PORT));
@@ -83,12 +83,15 @@ public record ZooKeeperKind() implements ServerKind {
         return new ZooKeeperLook(new Endpoint(node.address(), CLIENT_PORT));
     }
 
-    /** Who serves has been elected or follows who was. */
+    /**
+     * Checks only that every server is ready, because a ZooKeeper server serves clients only while it leads or follows
+     * a leader.
+     */
     @Override
     public Optional<String> apart(List<NodeDescription> nodes) {
         return nodes.stream()
                 .filter(node -> !look(node).isReady())
-                .map(node -> node.address() + " serves nobody yet")
+                .map(node -> node.address() + " does not serve clients yet")
                 .findFirst();
     }
 }

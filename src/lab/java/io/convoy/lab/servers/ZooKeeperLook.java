@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Looks at a running ZooKeeper server from outside, by the word that every one of them answers. */
+/** Checks the state of a ZooKeeper server in the lab with the {@code srvr} command, which is enabled by default. */
 record ZooKeeperLook(Endpoint endpoint) implements ServerLook {
 
     private static final int LIMIT_MILLIS = 2_000;

@@ -1,4 +1,4 @@
-/** How each kind of server is configured and started, and when it is there. Its door is {@link ServerKind}. */
+/** Configures, starts and probes each kind of lab server. The entry point is {@link ServerKind}. */
 @NullMarked
 package io.convoy.lab.servers;
 

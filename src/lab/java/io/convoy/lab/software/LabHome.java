@@ -4,9 +4,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The directory that all labs of one user share: class path lists, class archives and the register of labs.
+ * The cache directory that all labs of one user share. It holds class path lists, class archives and the registry of
+ * labs.
  *
- * @param cache absolute; made when first needed
+ * @param cache the absolute path of the directory, which is created on first use
  */
 public record LabHome(Path cache) {
 
@@ -15,15 +16,15 @@ public record LabHome(Path cache) {
     }
 
     /**
-     * The directory named by the environment's {@code CONVOY_LAB_CACHE}, else {@code convoy/lab} in the user's cache, where a second
-     * checkout finds it too.
+     * Returns the directory that {@code CONVOY_LAB_CACHE} names, or else {@code convoy/lab} in the user's cache
+     * directory, which other checkouts share.
      */
     public static LabHome standard() {
         return new LabHome(named("CONVOY_LAB_CACHE")
                 .orElseGet(() -> userCache().resolve("convoy").resolve("lab")));
     }
 
-    /** Where the user's programs keep what they can make again. */
+    /** Returns the user's cache directory: {@code XDG_CACHE_HOME}, or else {@code ~/.cache}. */
     public static Path userCache() {
         return named("XDG_CACHE_HOME").orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
     }

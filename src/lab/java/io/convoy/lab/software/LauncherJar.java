@@ -12,12 +12,18 @@ import java.nio.file.StandardCopyOption;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
-/** The jar that holds a server's launcher alone: a class archive demands jars, and a server must not see Convoy's. */
+/**
+ * Packages a server's launcher class into its own jar. A class archive requires jars, and a server must not have
+ * Convoy's jars on its class path.
+ */
 public final class LauncherJar {
 
     private LauncherJar() {}
 
-    /** Its place in the lab's home; made once for each build of that class, since a class archive remembers the jar's age. */
+    /**
+     * Returns the jar's path in the lab's home. The jar is written only once per version of the class, because a class
+     * archive records the jar's modification time.
+     */
     public static Path in(LabHome home, Class<?> launcher) {
         byte[] bytes = classFile(launcher);
         Path jar = home.cache().resolve("launchers").resolve(Digest.of(bytes).brief() + ".jar");

@@ -21,19 +21,24 @@ import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first class of a lab's server process: opens JMX on the node's own address and nowhere else, then becomes the server.
- * Cassandra's own JMX binds 127.0.0.1 or every address, and the JDK's agent opens a second, random port on every address.
- * It runs without Convoy's class path, so it uses the JDK only and is one class without inner ones.
+ * The main class of a Cassandra process in the lab. It opens JMX only on the node's own address and then runs the
+ * server. Cassandra's own JMX binds either 127.0.0.1 or every address, and the JDK's agent opens a second, random port
+ * on every address.
+ *
+ * <p>This class runs without Convoy's class path, so it must use only the JDK and have no nested classes.
  */
 public final class LoopbackDaemon implements RMIServerSocketFactory {
 
-    /** Where every server of a lab has its JMX. */
+    /** The JMX port of every lab server. */
     public static final int JMX_PORT = 7199;
 
-    /** Names the port of a second JMX as production has it: encrypted by the JVM's key store, for one user with a password. */
+    /**
+     * The system property that names the port of a second, production-like JMX server, which uses TLS with the JVM's
+     * key store and requires a password.
+     */
     public static final String SECURED_PORT = "lab.jmx.secured.port";
 
-    /** The user and the password of that one, with a colon between them. */
+    /** The system property that holds the secured JMX server's login as {@code user:password}. */
     public static final String SECURED_LOGIN = "lab.jmx.secured.login";
 
     private final InetAddress address;
@@ -44,7 +49,7 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
         this.sockets = sockets;
     }
 
-    /** Takes the address, the JMX port and the server's main class. */
+    /** Starts the server. The arguments are the node's address, the JMX port and the server's main class. */
     public static void main(String[] arguments) throws Exception {
         String address = arguments[0];
         int port = Integer.parseInt(arguments[1]);
@@ -58,13 +63,13 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
                     new LoopbackDaemon(address, SSLServerSocketFactory.getDefault()),
                     Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::user));
         }
-        // Tells Cassandra that somebody else has opened JMX (CASSANDRA-11540). On the
-        // command line it would start the agent.
+        // This property signals to Cassandra that JMX is already open (CASSANDRA-11540). On the command line, it would
+        // start the JDK's agent.
         System.setProperty("com.sun.management.jmxremote.port", arguments[1]);
         try {
             Class.forName(arguments[2]).getMethod("main", String[].class).invoke(null, (Object) new String[0]);
         } catch (ReflectiveOperationException e) {
-            // Nobody else would end the process: JMX keeps it alive.
+            // Exit explicitly, because the JMX threads would keep the process alive.
             e.printStackTrace();
             System.exit(1);
         }

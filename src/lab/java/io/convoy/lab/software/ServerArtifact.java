@@ -3,13 +3,13 @@ package io.convoy.lab.software;
 import java.util.List;
 
 /**
- * The Maven coordinates of a server, whose runtime dependencies make its class path.
+ * The Maven coordinates of a server, whose runtime dependencies form its class path.
  *
- * @param companions coordinates of further libraries that a distribution of the server would hold
+ * @param extraDependencies the coordinates of additional libraries that the server's distribution would include
  */
 public record ServerArtifact(String group, String name, String version, List<String> companions) {
 
-    /** The last Kafka that can keep its metadata in ZooKeeper. */
+    /** The last Kafka version that supports ZooKeeper mode. */
     public static final String LAST_KAFKA_WITH_ZOOKEEPER = "3.9.2";
 
     public ServerArtifact {
@@ -20,12 +20,12 @@ public record ServerArtifact(String group, String name, String version, List<Str
         return new ServerArtifact("org.apache.cassandra", "cassandra-all", version, List.of());
     }
 
-    /** Kafka names no binding for its logging facade. */
+    /** Returns the Kafka server artifact plus an SLF4J binding, which Kafka does not declare. */
     public static ServerArtifact kafka(String version) {
         return new ServerArtifact("org.apache.kafka", "kafka_2.13", version, List.of("org.slf4j:slf4j-simple:1.7.36"));
     }
 
-    /** Kafka's command line tools, those that still are in the server's own jar too. */
+    /** Returns Kafka's command-line tools, including those that are still in the server jar. */
     public static ServerArtifact kafkaTools(String version) {
         return new ServerArtifact(
                 "org.apache.kafka",
@@ -34,7 +34,7 @@ public record ServerArtifact(String group, String name, String version, List<Str
                 List.of("org.apache.kafka:kafka_2.13:" + version, "org.slf4j:slf4j-simple:1.7.36"));
     }
 
-    /** MirrorMaker is a part of Kafka Connect. */
+    /** Returns MirrorMaker together with the Kafka Connect runtime that it needs. */
     public static ServerArtifact mirrorMaker(String version) {
         return new ServerArtifact(
                 "org.apache.kafka",

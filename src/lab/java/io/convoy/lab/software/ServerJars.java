@@ -21,7 +21,7 @@ public record ServerJars(ServerArtifact artifact, List<Path> jars) {
         return jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The same with one more jar before them. */
+    /** Returns a copy with one more jar at the front of the class path. */
     public ServerJars after(Path first) {
         return new ServerJars(
                 artifact, Stream.concat(Stream.of(first), jars.stream()).toList());
@@ -31,7 +31,10 @@ public record ServerJars(ServerArtifact artifact, List<Path> jars) {
         return !jars.isEmpty() && jars.stream().allMatch(Files::isRegularFile);
     }
 
-    /** Changes whenever a jar's place, length or age does: the JVM refuses a class archive made from other jars. */
+    /**
+     * Returns a digest of every jar's path, size and modification time. The JVM rejects a class archive if any of these
+     * has changed.
+     */
     public Digest fingerprint() {
         return Digest.of(
                 jars.stream().map(ServerJars::describe).collect(Collectors.joining("\n", artifact + "\n", "")));

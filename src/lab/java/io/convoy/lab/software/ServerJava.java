@@ -9,14 +9,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds a Java that the lab's servers run on, which Convoy's own may be too new for. */
+/** Finds a Java 17 for the lab's servers, because Convoy's own Java may be too new for them. */
 public final class ServerJava {
 
     private static final int FIT = 17;
 
     private ServerJava() {}
 
-    /** The {@code java} to start servers with: the environment's {@code CONVOY_LAB_JAVA_HOME}, else our own, else an installed one. */
+    /**
+     * Returns the {@code java} executable from {@code CONVOY_LAB_JAVA_HOME}, or else from the current JVM if it is Java
+     * 17, or else from an installed Java 17.
+     */
     public static Path find() {
         String named = System.getenv("CONVOY_LAB_JAVA_HOME");
         if (named != null && !named.isBlank()) {

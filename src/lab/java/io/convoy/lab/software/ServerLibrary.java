@@ -20,8 +20,8 @@ import org.eclipse.aether.util.filter.DependencyFilterUtils;
 import org.jboss.logging.Logger;
 
 /**
- * Finds servers' jars through the user's own Maven repository and settings. The answer is remembered in the lab's home, so
- * only the first start of a version asks Maven.
+ * Resolves a server's jars with the user's own Maven repository and settings. The result is cached in the lab's home,
+ * so only the first start of a version uses Maven.
  */
 public final class ServerLibrary {
 
@@ -33,7 +33,7 @@ public final class ServerLibrary {
         this.home = home;
     }
 
-    /** The jars of a server; throws {@link LabException} when Maven cannot resolve them. */
+    /** Returns a server's jars, and throws {@link LabException} if Maven cannot resolve them. */
     public ServerJars jars(ServerArtifact artifact) {
         Path list = home.classPathList(artifact);
         return FileGuard.holding(list, () -> rememberedOrResolved(artifact, list));

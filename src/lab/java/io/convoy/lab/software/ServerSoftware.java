@@ -5,20 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What it takes to start a server of one version.
+ * The jars, Java executable and class archive with which one version of a server is started.
  *
- * @param classArchive makes a start about twice as fast, and can be shared in memory; absent where none could be made
+ * @param classArchive the class data sharing archive, if one could be created; it roughly halves the start time and is
+ *     shared in memory
  */
 public record ServerSoftware(ServerJars jars, Path java, Optional<Path> classArchive) {
 
-    /** The option by which a JVM uses the class archive. */
+    /** Returns the JVM option that uses the class archive, or an empty list if there is no archive. */
     public List<String> sharing() {
         return classArchive.stream()
                 .map(archive -> "-XX:SharedArchiveFile=" + archive)
                 .toList();
     }
 
-    /** The option by which a JVM archives the classes that it has loaded when it ends. */
+    /** Returns the JVM option that writes the loaded classes to an archive at exit. */
     public static List<String> archivingInto(Path archive) {
         return List.of("-XX:ArchiveClassesAtExit=" + archive);
     }

@@ -4,7 +4,7 @@ import io.convoy.lab.files.NodeDirectory;
 import java.util.List;
 import java.util.Map;
 
-/** The options of a JVM that shares a small machine with a dozen others. */
+/** The options and environment for a JVM that shares a small machine with a dozen others. */
 public final class SmallJava {
 
     public static final Map<String, String> ENVIRONMENT = Map.of("MALLOC_ARENA_MAX", "2");

@@ -1,5 +1,6 @@
 /**
- * Finds the jars and the Java that a server runs on. Its doors are {@link ServerSoftware} and {@link ServerArtifact}.
+ * Finds the jars and the Java runtime for a lab server. The entry points are {@link ServerSoftware} and {@link
+ * ServerArtifact}.
  */
 @NullMarked
 package io.convoy.lab.software;

@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The numbers of all rows whose write a cluster has acknowledged. */
+/** The thread-safe set of the row or record numbers whose writes a cluster has acknowledged. */
 public final class AcknowledgedRows {
 
     private final BitSet acknowledged = new BitSet();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** The numbered records that somebody saw, in the order in which they came, and what was wrong with that order. */
+/** Tracks the numbered records that a consumer received, and counts duplicates and records that were out of order. */
 public final class Arrivals {
 
     private final List<BitSet> seen = new ArrayList<>();
@@ -33,22 +33,22 @@ public final class Arrivals {
         return count;
     }
 
-    /** Times that a record came which had come before. */
+    /** Returns how often a record arrived that had arrived before. */
     public synchronized long repeated() {
         return repeated;
     }
 
-    /** Records that came for the first time after a later one of their partition. */
+    /** Returns how many records first arrived after a later record of the same partition. */
     public synchronized long outOfOrder() {
         return outOfOrder;
     }
 
-    /** How many of these did not come; a set of numbers for each partition. */
+    /** Counts the expected records that did not arrive. The argument holds one set of numbers per partition. */
     public synchronized long missing(List<BitSet> expected) {
         return without(expected, seen).stream().mapToLong(BitSet::cardinality).sum();
     }
 
-    /** Those of the expected that came. */
+    /** Returns the expected records that arrived, as one set of numbers per partition. */
     public synchronized List<BitSet> present(List<BitSet> expected) {
         return without(expected, without(expected, seen));
     }

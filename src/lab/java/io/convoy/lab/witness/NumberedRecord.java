@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** The witness's record: each partition has its own row of numbers, from 0 without gaps. */
+/** A Kafka record of a witness. The records of each partition are numbered from 0 without gaps. */
 public record NumberedRecord(int partition, int number) {
 
     private static final String FILLING = " was here".repeat(8);
 
-    /** The next in turn, when so many were sent before to all partitions. */
+    /** Returns the next record in round-robin order, given how many have been sent to all partitions together. */
     public static NumberedRecord inTurn(long sentBefore, int partitions) {
         return new NumberedRecord(Math.toIntExact(sentBefore % partitions), Math.toIntExact(sentBefore / partitions));
     }

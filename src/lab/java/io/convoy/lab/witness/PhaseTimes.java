@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.ConcurrentHistogram;
 
-/** How long requests took during one named phase of a migration, and how many failed. */
+/** Records the request latencies and the number of failures in one named phase of a migration. */
 public final class PhaseTimes {
 
     private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(10);

@@ -3,7 +3,7 @@ package io.convoy.lab.witness;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What has gone on during a witness's work, one after the other. */
+/** The sequence of named phases in a witness's run, each with its own latencies. */
 public final class Phases {
 
     private final List<PhaseTimes> all = new CopyOnWriteArrayList<>();
@@ -14,7 +14,7 @@ public final class Phases {
         all.add(current);
     }
 
-    /** Nothing changes while it goes on already. */
+    /** Starts a new phase, unless the current phase already has this name. */
     public synchronized void begin(String name) {
         if (name.equals(currentName)) {
             return;
@@ -29,7 +29,7 @@ public final class Phases {
         return current;
     }
 
-    /** Of those in which something was asked. */
+    /** Returns a report for each phase that had requests. */
     public List<WitnessReport.Phase> reports() {
         return all.stream()
                 .map(PhaseTimes::report)

@@ -4,19 +4,19 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * What was wrong with a witness's records.
+ * The numbers of faults found in a Kafka witness's records.
  *
- * @param lost acknowledged, and not in the topic any more
- * @param undelivered in the topic, and never given to the witness's consumer group
- * @param duplicated more than once in the topic
- * @param outOfOrder behind a later one of the same partition, in the topic or on delivery
- * @param redelivered given to the consumer group once more than they stand in the topic
+ * @param lost the acknowledged records that are no longer in the topic
+ * @param undelivered the records in the topic that the consumer group never received
+ * @param duplicated the extra copies of records in the topic
+ * @param outOfOrder the records that follow a later record of their partition, in the topic or on delivery
+ * @param redelivered the deliveries to the consumer group that exceed the copies in the topic
  */
 public record RecordFaults(long lost, long undelivered, long duplicated, long outOfOrder, long redelivered) {
 
     /**
-     * Compares what was acknowledged, as sets of numbers by partition, with what the whole topic holds and what the group
-     * got.
+     * Compares the acknowledged numbers of each partition with the records that the topic stores and those that the
+     * group received.
      */
     public static RecordFaults between(List<BitSet> acknowledged, Arrivals topic, Arrivals delivered) {
         return new RecordFaults(
@@ -31,7 +31,7 @@ public record RecordFaults(long lost, long undelivered, long duplicated, long ou
         return all() == 0;
     }
 
-    /** All that is wrong, of whatever kind. */
+    /** Returns the sum of all kinds of faults. */
     public long all() {
         return lost + undelivered + duplicated + outOfOrder + redelivered;
     }

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a witness can swear to after a migration.
+ * The observations of a Cassandra witness during a migration.
  *
- * @param acknowledged rows whose write the cluster confirmed
- * @param lost acknowledged rows that the final reading did not find, or found with other content
- * @param unreadable acknowledged rows whose final reading failed, so that nothing is known of them
- * @param missedReads readings during the migration that did not find an acknowledged row
- * @param errors requests that failed after the driver's own retries
- * @param messages up to five different errors
- * @param missingByNode acknowledged rows that single nodes do not have, where that was asked
+ * @param acknowledged the number of rows whose write the cluster acknowledged
+ * @param lost the number of acknowledged rows that were missing or had other content in the final verification
+ * @param unreadable the number of acknowledged rows that the final verification could not read
+ * @param missedReads the number of reads during the migration that missed an acknowledged row
+ * @param errors the number of requests that failed despite the driver's own retries
+ * @param messages up to five distinct error messages
+ * @param missingByNode the number of acknowledged rows that each node lacks, for the nodes that were checked
  */
 public record WitnessReport(
         long acknowledged,
@@ -35,7 +35,7 @@ public record WitnessReport(
         missingByNode = java.util.Collections.unmodifiableMap(new TreeMap<>(missingByNode));
     }
 
-    /** Times of all requests, failed ones too, that began in one phase. */
+    /** The latencies of all requests that began in one phase, including failed ones. */
     public record Phase(String name, long requests, long errors, double p50Millis, double p99Millis, double maxMillis) {
 
         boolean isUsed() {
@@ -55,7 +55,7 @@ public record WitnessReport(
         }
     }
 
-    /** True when every acknowledged row is there and no request failed. */
+    /** Returns true if every acknowledged row was found and no request failed. */
     @JsonProperty
     public boolean flawless() {
         return lost == 0 && unreadable == 0 && missedReads == 0 && errors == 0;
@@ -65,7 +65,7 @@ public record WitnessReport(
         return StoredFile.json(this);
     }
 
-    /** For people. */
+    /** Returns a human-readable summary. */
     public String text() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,

@@ -1,5 +1,6 @@
 /**
- * What every witness of a migration counts: acknowledged records, phases, times, errors. Its door is {@link WitnessReport}.
+ * The measurements that all witnesses share: acknowledged records, phases, latencies and errors. The entry point is
+ * {@link WitnessReport}.
  */
 @NullMarked
 package io.convoy.lab.witness;

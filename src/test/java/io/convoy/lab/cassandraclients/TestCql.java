@@ -2,12 +2,12 @@ package io.convoy.lab.cassandraclients;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 
-/** Sessions with a lab's clusters for tests elsewhere. */
+/** Opens CQL sessions to lab clusters, for tests in other packages. */
 public final class TestCql {
 
     private TestCql() {}
 
-    /** Patient enough for changes of the schema. */
+    /** Opens a session whose request timeout is long enough for schema changes. */
     public static CqlSession open(ClientRoute route) {
         return route.connect(ClientRoute.SCHEMA_LIMIT);
     }

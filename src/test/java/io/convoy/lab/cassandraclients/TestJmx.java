@@ -11,12 +11,12 @@ import javax.management.ObjectName;
 import javax.management.remote.rmi.RMIConnector;
 import javax.management.remote.rmi.RMIServer;
 
-/** Sets attributes of a lab's Cassandra nodes, as an operator would. */
+/** Sets attributes and invokes operations on the lab's Cassandra nodes over JMX, as an operator would. */
 public final class TestJmx {
 
     private TestJmx() {}
 
-    /** At the senders, in MiB/s; 0 lifts it. */
+    /** Limits what the given nodes stream to other datacenters, in MiB/s. A value of 0 removes the limit. */
     public static void throttleStreams(List<String> addresses, int mebibytesPerSecond) {
         for (String address : addresses) {
             set(address, "StorageService", "InterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
@@ -35,7 +35,7 @@ public final class TestJmx {
         }
     }
 
-    /** Not by JNDI, which Quarkus switches off in a JVM in which it has run. */
+    /** Connects without JNDI, which Quarkus disables in any JVM in which it has run. */
     @SuppressWarnings("BanJNDI")
     private static RMIConnector connect(String address) throws IOException, NotBoundException {
         RMIConnector connector = new RMIConnector(

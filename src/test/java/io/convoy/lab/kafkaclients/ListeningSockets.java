@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where a process listens, by the word of the operating system. */
+/** Lists the addresses on which a process listens, according to Linux's {@code /proc}. */
 public final class ListeningSockets {
 
     private ListeningSockets() {}
 
-    /** As {@code address:port}; an IPv6 address stays in hexadecimal digits. */
+    /** Returns the process's listening sockets as {@code address:port}. An IPv6 address stays in hexadecimal digits. */
     public static List<String> of(long pid) throws IOException {
         Set<String> own;
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An application that moves from one Kafka cluster to another while it sends numbered records and reads them back. What it sent
- * may be in either cluster in the end.
+ * A client application that switches from one Kafka cluster to another while it produces numbered records and consumes
+ * them. In the end, a record may be in either cluster.
  */
 public final class PairWitness implements AutoCloseable {
 
@@ -28,13 +28,13 @@ public final class PairWitness implements AutoCloseable {
     private boolean stopped;
 
     /**
-     * What it can swear to.
+     * The witness's counts after a migration.
      *
-     * @param lost acknowledged, and in none of the topics that were read in the end
-     * @param undelivered in a topic, and never given to the group in either cluster
-     * @param duplicated times that a record was in the topics once more than it was sent
-     * @param redelivered times that the group got a record again
-     * @param outOfOrder behind a later one of the same partition in the same cluster
+     * @param lost the acknowledged records that are in none of the topics read at the end
+     * @param undelivered the acknowledged records that the group received in neither cluster
+     * @param duplicated the extra copies of records in the topics
+     * @param redelivered the times that the group received a record again
+     * @param outOfOrder the records that came after a later one of the same partition in the same cluster
      */
     public record Report(
             long acknowledged,
@@ -71,7 +71,7 @@ public final class PairWitness implements AutoCloseable {
         return new PairWitness(new KafkaRoute(bootstrapServers), perSecond);
     }
 
-    /** The group gets a member in this cluster too. */
+    /** Adds a member of the consumer group in the given cluster. */
     public void readToo(String bootstrapServers) {
         readToo(new KafkaRoute(bootstrapServers));
     }
@@ -82,12 +82,12 @@ public final class PairWitness implements AutoCloseable {
         consumer.start();
     }
 
-    /** Waits for acknowledgements, then sends to this cluster. */
+    /** Waits for outstanding acknowledgements, and then produces to the given cluster. */
     public void sendTo(String bootstrapServers) {
         producer.restart(new KafkaRoute(bootstrapServers));
     }
 
-    /** The first cluster's member commits and leaves. */
+    /** Makes the consumer in the first cluster commit its offsets and leave the group. */
     public void leaveFirst() {
         consumers.get(0).stop();
     }
@@ -114,7 +114,7 @@ public final class PairWitness implements AutoCloseable {
         return unseen(arrivals).stream().mapToLong(BitSet::cardinality).sum();
     }
 
-    /** By partition, the acknowledged numbers that none of these saw. */
+    /** Returns, for each partition, the acknowledged record numbers that none of the given readers received. */
     private List<BitSet> unseen(List<Arrivals> arrivals) {
         List<BitSet> left = producer.acknowledged();
         for (Arrivals some : arrivals) {
@@ -126,17 +126,17 @@ public final class PairWitness implements AutoCloseable {
         return left;
     }
 
-    /** Which acknowledged records these topics lack, for whoever looks for the reason. */
+    /** Describes the acknowledged records that the topics lack, to help diagnose a failure. */
     public String lacking(List<Holding> topics) {
         return unseen(topics.stream().map(topic -> topic.arrivals).toList()).toString();
     }
 
-    /** What a whole topic holds now, for a cluster that is about to go. */
+    /** Reads the whole topic now, for a cluster that is about to be deleted. */
     public Holding holding(String bootstrapServers) {
         return new Holding(TopicReading.whole(new KafkaRoute(bootstrapServers), TOPIC));
     }
 
-    /** The same without the records of aborted transactions. */
+    /** Reads the whole topic now, without the records of aborted transactions. */
     public Holding holdingCommitted(String bootstrapServers) {
         return new Holding(TopicReading.committed(new KafkaRoute(bootstrapServers), TOPIC));
     }
@@ -155,7 +155,7 @@ public final class PairWitness implements AutoCloseable {
         }
     }
 
-    /** Stops, and compares what was sent with what these topics hold. */
+    /** Stops the witness, and compares what it sent with what the topics hold. */
     public Report report(List<Holding> topics) {
         stop();
         List<Arrivals> kept = topics.stream().map(topic -> topic.arrivals).toList();

@@ -2,14 +2,14 @@ package io.convoy.lab.kafkaclients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What every move of a Kafka cluster has to end with. */
+/** The final assertion on the witness's records, which every Kafka migration test must pass. */
 public final class WitnessedRecords {
 
     private static final int ENOUGH = 1_000;
 
     private WitnessedRecords() {}
 
-    /** Ends the witness: no record was lost, doubled or put out of order, and there were many. */
+    /** Stops the witness, and asserts that it wrote enough records and that none was lost, duplicated or reordered. */
     public static void areFlawless(KafkaWitness witness) {
         witness.stop();
         KafkaWitnessReport report = witness.report();

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The node "lab" of an API server, which does one thing of a kubelet's: it forwards connections to its pods, over WebSocket. */
+/**
+ * A minimal kubelet that registers as the node "lab" with an API server. Its only function is to forward ports to pods
+ * over WebSocket.
+ */
 public final class TestKubelet implements AutoCloseable {
 
     private static final String ADDRESS = "127.0.0.1";
@@ -50,12 +53,15 @@ public final class TestKubelet implements AutoCloseable {
         api.create("api/v1/nodes", node);
     }
 
-    /** How many connections it forwards now. */
+    /** Returns the number of connections that are being forwarded. */
     public int open() {
         return open.get();
     }
 
-    /** Each message begins with its channel, and each channel with the port. */
+    /**
+     * Forwards one connection. Each message begins with its channel number, and the first message of each channel
+     * carries the port.
+     */
     private void forward(ServerWebSocket call) {
         String[] path = call.path().split("/", -1);
         int port = Integer.parseInt(call.query().replaceAll("\\D", ""));

@@ -3,7 +3,7 @@ package io.convoy.lab.kubernetes;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The two API servers of a test JVM, started when first asked for; they end with the JVM. */
+/** Holds the two Kubernetes API servers of a test JVM. They start on first use and stop with the JVM. */
 public final class TestKubernetes {
 
     private static @Nullable KubernetesLab lab;

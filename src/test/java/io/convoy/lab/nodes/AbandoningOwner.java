@@ -4,7 +4,10 @@ import io.convoy.lab.software.LabHome;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
-/** Runs as a process of its own, starts one node and waits to be killed. */
+/**
+ * A program that opens a lab, starts one node and waits to be killed, so that a test can check what happens to the
+ * orphaned node.
+ */
 public final class AbandoningOwner {
 
     public static final DatacenterLayout LAYOUT = DatacenterLayout.first("abandoned", "dc1", "127.12.1", 1);

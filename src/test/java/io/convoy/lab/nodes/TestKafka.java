@@ -5,14 +5,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A Kafka cluster in {@link TestLab}'s lab that tests share, and the orders of a destination beside it. */
+/** Provides the Kafka source cluster that tests share in {@link TestLab}, and the layout of its destination. */
 public final class TestKafka {
 
-    /** Three brokers with their controllers, with node ids 1 to 3 in racks {@code dc_old-r1} to {@code -r3}, and JMX. */
+    /**
+     * The source has three combined brokers and controllers with JMX. Their node ids are 1 to 3, in the racks {@code
+     * dc_old-r1} to {@code -r3}.
+     */
     public static final KafkaLayout SOURCE =
             KafkaLayout.first("payments", "dc_old", "127.21.1", 3).withJmx();
 
-    /** Three more, with node ids 101 to 103 in racks {@code dc_new-r1} to {@code -r3}: brokers, and observers of the quorum. */
+    /**
+     * The destination has three brokers that are also observers of the quorum. Their node ids are 101 to 103, in the
+     * racks {@code dc_new-r1} to {@code -r3}.
+     */
     public static final KafkaLayout DESTINATION = SOURCE.beside("dc_new", "127.21.2", 3)
             .withSettings(Map.of("replica.fetch.backoff.ms", "50", "replica.fetch.wait.max.ms", "100"));
 
@@ -20,7 +26,7 @@ public final class TestKafka {
 
     private TestKafka() {}
 
-    /** The running source. */
+    /** Returns the source cluster, and starts it if necessary. */
     public static synchronized LabCluster source() {
         LabCluster running = source;
         if (running == null) {
@@ -31,18 +37,18 @@ public final class TestKafka {
         return running;
     }
 
-    /** The source, with a quorum whose voters stand in their files; the tests' own, to be discarded. */
+    /** Starts the source with a static controller quorum. This cluster is not shared, so the test must delete it. */
     public static synchronized void staticSource() {
         KafkaLayout layout = SOURCE.withStaticQuorum();
         TestLab.lab().kafka(layout.cluster(), layout.orders()).start();
     }
 
-    /** For {@link TestLab#provisioner()}, or for a plan. */
+    /** Returns the orders for the destination's nodes, for {@link TestLab#provisioner()} or for a plan. */
     public static List<NodeOrder> destinationOrders() {
         return DESTINATION.orders();
     }
 
-    /** The running destination, which has joined the source. */
+    /** Starts the destination's brokers, which join the source, and returns them. */
     public static LabCluster destination() {
         source();
         LabCluster destination = TestLab.lab().kafka(DESTINATION.cluster(), DESTINATION.orders());
@@ -50,7 +56,7 @@ public final class TestKafka {
         return destination;
     }
 
-    /** Ends and discards all of it; who asks for the source next gets a new one. */
+    /** Stops and deletes all nodes of the cluster. The next request for the source creates a new one. */
     public static synchronized void discard() {
         TestLab.lab().directory().nodes().stream()
                 .filter(node ->

@@ -11,10 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The one lab of a test JVM: a source cluster that tests share, started when first asked for and ended with the JVM. */
+/**
+ * Holds the single lab of a test JVM, with a Cassandra source cluster that tests share. The cluster starts on first use
+ * and stops with the JVM.
+ */
 public final class TestLab {
 
-    /** Holds the lab, and the home of a Convoy that provisions in it. Test JVMs that run side by side have one each. */
+    /**
+     * The directory of the lab, and of the home of a Convoy server that provisions in it. Test JVMs that run in
+     * parallel have one each.
+     */
     public static final Path DIRECTORY =
             Path.of(System.getProperty("it.directory", "target")).toAbsolutePath();
 
@@ -22,7 +28,10 @@ public final class TestLab {
     public static final DatacenterLayout SOURCE = DatacenterLayout.first(CLUSTER.value(), "dc_old", "127.11.1", 3)
             .withSettings(Map.of("network_authorizer", "CassandraNetworkAuthorizer"));
 
-    /** Where its target datacenter belongs: {@link #lab()}{@code .cassandra(CLUSTER, TARGET.orders())}, or the provisioner. */
+    /**
+     * The layout of the target datacenter. Start its nodes with {@link #lab()}{@code .cassandra(CLUSTER,
+     * TARGET.orders())} or with the provisioner.
+     */
     public static final DatacenterLayout TARGET = SOURCE.beside("dc_new", "127.11.2", 3);
 
     private static @Nullable Lab lab;
@@ -30,7 +39,7 @@ public final class TestLab {
 
     private TestLab() {}
 
-    /** The lab, with no data of earlier runs. */
+    /** Returns the lab. The first call deletes the data of earlier test runs. */
     public static synchronized Lab lab() {
         Lab opened = lab;
         if (opened == null) {
@@ -41,7 +50,10 @@ public final class TestLab {
         return opened;
     }
 
-    /** The running source cluster: 3 nodes of {@code dc_old} on 127.11.1.1 to .3. */
+    /**
+     * Returns the source cluster, and starts it if necessary. It has three nodes in {@code dc_old}, on 127.11.1.1 to
+     * 127.11.1.3.
+     */
     public static synchronized LabCluster source() {
         LabCluster running = source;
         if (running == null) {
@@ -53,7 +65,9 @@ public final class TestLab {
         return running;
     }
 
-    /** Stops the shared source, for a test that runs a cluster of its own; who asks for it next starts it again. */
+    /**
+     * Stops the shared source, for a test that runs its own cluster. The next request for the source starts it again.
+     */
     public static synchronized void rest() {
         LabCluster running = source;
         if (running != null) {
@@ -62,7 +76,7 @@ public final class TestLab {
         }
     }
 
-    /** The running nodes of the target datacenter: as many as asked, of {@code dc_new} on 127.11.2.1 and on. */
+    /** Starts the given number of nodes in {@code dc_new}, from 127.11.2.1 upwards, and returns them. */
     public static LabCluster target(int nodes) {
         source();
         LabCluster target = lab().cassandra(CLUSTER, TARGET.orders().subList(0, nodes));
@@ -70,22 +84,22 @@ public final class TestLab {
         return target;
     }
 
-    /** Provisions nodes beside the source, as the server would. */
+    /** Returns a provisioner that creates nodes in this lab, as the server's would. */
     public static LabProvisioner provisioner() {
         return lab().provisioner();
     }
 
-    /** A superuser's way in, through the source. */
+    /** Returns the settings for connecting to the source as a superuser. */
     public static ClientRoute operator() {
         return LabAccounts.operator(SOURCE.addresses(), SOURCE.datacenter());
     }
 
-    /** An ordinary role's way in, through the source. */
+    /** Returns the settings for connecting to the source with an ordinary role. */
     public static ClientRoute application() {
         return LabAccounts.application(SOURCE.addresses(), SOURCE.datacenter());
     }
 
-    /** Three nodes beside the source. */
+    /** Returns the orders for three nodes in one rack of a new datacenter of the source cluster. */
     public static List<NodeOrder> inOneRack(String datacenter, String rack) {
         return SOURCE.beside(datacenter, "127.11.3", 3).orders().stream()
                 .map(order -> new NodeOrder(
