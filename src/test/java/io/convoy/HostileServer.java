@@ -14,25 +14,28 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Listens on loopback, and answers what no honest server does. */
+/** A loopback server for tests that responds in ways that violate the client's protocol. */
 public final class HostileServer implements AutoCloseable {
 
-    /** What it does with whoever connects. */
+    /** How the server treats each connection. */
     public enum Manner {
-        /** Takes what comes, and says nothing. */
+        /** Accepts the connection and never responds. */
         SILENT,
-        /** Says something that is of no protocol, and then nothing. */
+        /** Sends a few random bytes and then nothing. */
         GARBAGE,
-        /** Never ends. */
+        /** Sends random bytes without end. */
         ENDLESS,
-        /** As Cassandra and as Kafka, announces an answer of 256 MiB, of which almost nothing comes. */
+        /**
+         * Announces a 256 MiB response in the Cassandra protocol (or, for the next constant, the Kafka protocol) but
+         * sends almost none of it.
+         */
         HUGE_CASSANDRA,
         HUGE_KAFKA,
-        /** Says something every now and then, so that nobody who waits for the next byte gives up. */
+        /** Sends a byte every 50 ms, so that read timeouts never fire. */
         DRIPPING,
-        /** A web server, whose first four letters are a length of 1.2 GB to Kafka's client. */
+        /** Sends an HTTP response, whose first four bytes a Kafka client reads as a length of 1.2 GB. */
         WEB,
-        /** Hangs up at once. */
+        /** Closes the connection immediately. */
         GONE
     }
 
@@ -69,7 +72,7 @@ public final class HostileServer implements AutoCloseable {
                 threads.execute(() -> answer(caller));
             }
         } catch (IOException e) {
-            // It is closed.
+            // The server socket was closed.
         }
     }
 
@@ -77,7 +80,7 @@ public final class HostileServer implements AutoCloseable {
         try (caller) {
             speak(caller.getOutputStream());
         } catch (IOException e) {
-            // The caller has had enough.
+            // The client has disconnected.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -9,16 +9,16 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** A database of its own, as a Convoy of before has left it, for tests of upgrades. */
+/** A separate database with the schema of an earlier Convoy version, for upgrade tests. */
 public final class OldDatabase {
 
     private final PGSimpleDataSource database = new PGSimpleDataSource();
     private final String url;
 
     /**
-     * Makes it.
+     * Creates the database.
      *
-     * @param version of the last migration that the old Convoy knew
+     * @param version the last Flyway migration of the earlier Convoy version
      */
     public OldDatabase(String name, String version) throws SQLException {
         String first = Objects.requireNonNull(new PostgresForTests().start().get("quarkus.datasource.jdbc.url"));
@@ -36,14 +36,14 @@ public final class OldDatabase {
         return database.getConnection();
     }
 
-    /** Connections that give up when the database says nothing for so many seconds. */
+    /** Returns a data source whose connections have the given socket timeout. */
     public DataSource impatient(int seconds) {
         PGSimpleDataSource impatient = new PGSimpleDataSource();
         impatient.setUrl(url + "&socketTimeout=" + seconds);
         return impatient;
     }
 
-    /** As the present Convoy does when it starts. */
+    /** Applies the remaining migrations, as Convoy does at startup. */
     public void upgrade() {
         migrate("latest");
     }

@@ -16,9 +16,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One real PostgreSQL on a free port for all tests of a JVM; it goes when the JVM does.
+ * Starts one real PostgreSQL on a free port for all tests in a JVM, and stops it when the JVM exits.
  *
- * <p>Convoy works there as in earnest: with a password, and as a role that is no superuser.
+ * <p>As in production, Convoy connects with a password and a role that is not a superuser.
  */
 public final class PostgresForTests implements QuarkusTestResourceLifecycleManager {
 
@@ -39,7 +39,7 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
 
     @Override
     public void stop() {
-        // Restarts of Quarkus within one JVM go on with the same database.
+        // Keep the database running, so that restarts of Quarkus in this JVM reuse it.
     }
 
     private static synchronized EmbeddedPostgres running() {
@@ -62,7 +62,7 @@ public final class PostgresForTests implements QuarkusTestResourceLifecycleManag
             return EmbeddedPostgres.builder()
                     .setPGStartupWait(Duration.ofSeconds(60))
                     .setServerConfig("unix_socket_directories", "")
-                    // Options of initdb, as those of the locale are.
+                    // The library passes its locale settings to initdb, so they can carry any initdb option.
                     .setLocaleConfig("auth", "scram-sha-256")
                     .setLocaleConfig(
                             "pwfile", Files.writeString(password, PASSWORD).toString())

@@ -8,7 +8,7 @@ import io.restassured.specification.RequestSpecification;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the program as a careful client does: over the version that it has read. */
+/** Writes the program through the API with a conditional request on its current ETag. */
 public final class ProgramCalls {
 
     private ProgramCalls() {}
@@ -17,7 +17,7 @@ public final class ProgramCalls {
         return put(yaml, "");
     }
 
-    /** With a query such as {@code ?allowEmpty=true}. */
+    /** Writes the program with a query string such as {@code ?allowEmpty=true}. */
     public static Response put(String yaml, String query) {
         String tag = get("/api/v1/program").header("ETag");
         return over(tag)

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The rooms inside the large packages; {@link ArchitectureTest} holds them to it. */
+/** The layering rules for the subpackages of each feature, which {@link ArchitectureTest} enforces. */
 final class Rooms {
 
-    /** Each room, and the rooms of its own package that it may import. */
+    /** Each line names a subpackage, followed by the sibling subpackages that it may import. */
     private static final String TABLE = """
             inventory.model
             inventory.file            model
@@ -154,7 +154,7 @@ final class Rooms {
             .map(line -> Arrays.asList(line.split(" +")))
             .collect(toMap(words -> words.get(0), words -> Set.copyOf(words.subList(1, words.size()))));
 
-    /** They decide: no clock, no files, no network, no framework. */
+    /** The packages with pure decision logic, which use no clock, files, network or framework. */
     static final List<String> PURE = List.of(
             "inventory.model",
             "inventory.binding",
@@ -176,7 +176,7 @@ final class Rooms {
 
     private Rooms() {}
 
-    /** For example {@code kafka.throttle}; for packages without rooms their own name. */
+    /** Returns a class's package relative to {@code io.convoy}, for example {@code kafka.throttle}. */
     static String of(JavaClass type) {
         return type.getPackageName().replaceFirst("^io\\.convoy\\.?", "");
     }

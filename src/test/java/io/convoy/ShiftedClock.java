@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The system's clock, which a test can put forward; {@link #reset} puts it right again. */
+/** The system clock plus an offset that a test can advance. {@link #reset} removes the offset. */
 @Alternative
 @Priority(1)
 @Singleton

@@ -23,7 +23,10 @@ public final class TestClusters {
 
     private TestClusters() {}
 
-    /** Three nodes in {@code dc_old} (10.0.0.1 …), and three to come in {@code dc_new} (10.0.1.1 …). */
+    /**
+     * Returns a Cassandra cluster with three nodes in {@code dc_old} (10.0.0.1 …) and three planned nodes in {@code
+     * dc_new} (10.0.1.1 …).
+     */
     public static Cluster moving(String name) {
         Datacenter source = datacenter(name, "dc_old", "10.0.0.");
         Datacenter target = datacenter(name, "dc_new", "10.0.1.");

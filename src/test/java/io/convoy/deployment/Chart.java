@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.commons.io.FileUtils;
 
-/** The Helm chart, linted and rendered by Helm itself. */
+/** Lints and renders Convoy's Helm chart with Helm itself. */
 final class Chart {
 
     static final Path DIRECTORY = Path.of("k8s/chart/convoy");
@@ -24,12 +24,15 @@ final class Chart {
         return HELM.lint().strict().call();
     }
 
-    /** With values as {@code --set} has them. */
+    /** Renders the chart with the given values, whose keys are written as for {@code --set}. */
     static List<Manifest> rendered(Map<String, ?> values) {
         return Manifest.all(text(values));
     }
 
-    /** The pod of {@code helm test}, which Helm keeps apart from a release's own objects, rendered as if it were one. */
+    /**
+     * Renders the pod of {@code helm test}. Helm keeps hooks apart from a release's objects, so the hook annotation is
+     * removed in a copy of the chart.
+     */
     static Manifest test(Path temporary) {
         try {
             FileUtils.copyDirectory(DIRECTORY.toFile(), temporary.toFile());

@@ -7,7 +7,7 @@ import java.util.stream.StreamSupport;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** One object of Kubernetes, as a tree. */
+/** One Kubernetes object, as a tree of maps and lists. */
 record Manifest(Map<String, Object> tree) {
 
     static List<Manifest> all(String yaml) {
@@ -35,7 +35,10 @@ record Manifest(Map<String, Object> tree) {
         return String.valueOf(at(path));
     }
 
-    /** What is there: a name leads into a map, a number into a list. */
+    /**
+     * Returns the value at the path, in which a string is a map key and an integer is a list index. The test fails if
+     * there is none.
+     */
     Object at(Object... path) {
         Object found = tree;
         for (Object step : path) {
@@ -47,7 +50,7 @@ record Manifest(Map<String, Object> tree) {
         return found;
     }
 
-    /** Every value of this key, wherever it is. */
+    /** Returns every value of the key, at any depth. */
     Stream<Object> everywhere(String key) {
         return everywhere(tree, key);
     }

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Kafka's VerifiableProducer and a librdkafka producer and consumer, started together with one bootstrap list. Each prints a line of
- * JSON for each event.
+ * Runs Kafka's VerifiableProducer and a librdkafka producer and consumer with the same bootstrap servers. Each prints
+ * one line of JSON per event.
  *
- * @param generation prefixes the values that they produce
+ * @param generation the prefix of the values that these clients produce
  */
 record ClicksClients(OperatorShell shell, int generation) {
 
@@ -29,7 +29,7 @@ record ClicksClients(OperatorShell shell, int generation) {
     private static final String ACKNOWLEDGED = "producer_send_success";
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    /** Returns when both producers have written. */
+    /** Starts the clients, and returns when both producers have written a record. */
     static ClicksClients start(OperatorShell shell, List<String> brokers, int generation) {
         shell.run("\"$TEST_SCRIPTS/kafka/start-clients\" " + ClicksData.bootstrapServers(brokers) + " " + generation);
         ClicksClients clients = new ClicksClients(shell, generation);
@@ -58,7 +58,7 @@ record ClicksClients(OperatorShell shell, int generation) {
         stop();
     }
 
-    /** The producers flush before they end. */
+    /** Stops the clients. The producers flush before they exit. */
     void stop() {
         KafkaHosts hosts = new KafkaHosts(shell);
         CLIENTS.forEach(client -> hosts.stop(client + "-" + generation));
@@ -83,7 +83,7 @@ record ClicksClients(OperatorShell shell, int generation) {
                 .map(event -> event.path("value").asText());
     }
 
-    /** Leaves out a last line that the client is still writing. */
+    /** Returns the client's events, without a last line that the client is still writing. */
     private Stream<JsonNode> events(String client) {
         Path file = shell.root().resolve("clients").resolve(client + "-" + generation + ".out");
         try {

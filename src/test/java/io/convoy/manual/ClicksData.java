@@ -34,7 +34,7 @@ final class ClicksData {
 
     private static final int OLD_RECORDS = 5_000;
 
-    /** Beyond Kafka's default retention of seven days. */
+    /** The age of the old records, which exceeds Kafka's default retention of seven days. */
     private static final Duration AGE = Duration.ofDays(30);
 
     private ClicksData() {}
@@ -43,7 +43,9 @@ final class ClicksData {
         return brokers.stream().map(address -> address + ":19094").collect(Collectors.joining(","));
     }
 
-    /** Returns the values in the topic {@code audit}, in their order. */
+    /**
+     * Creates the users, ACLs, topics and records, and returns the values in the topic {@code audit} in their order.
+     */
     static List<String> create(List<String> brokers) throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(settings(brokers))) {
             await().atMost(Duration.ofMinutes(3))
@@ -68,7 +70,7 @@ final class ClicksData {
         return writeOldRecords(brokers);
     }
 
-    /** Succeeds only if the controller can write to ZooKeeper. */
+    /** Creates a topic, which succeeds only if the controller can write to ZooKeeper. */
     static void createTopic(List<String> brokers, String name) throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(settings(brokers))) {
             admin.createTopics(List.of(new NewTopic(name, 1, (short) 2))).all().get();

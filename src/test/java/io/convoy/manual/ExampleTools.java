@@ -1,6 +1,9 @@
 package io.convoy.manual;
 
-/** The tools that the example provisioners need, and the site files that point them at the test's hosts. */
+/**
+ * Checks for the tools that the example provisioners need, and writes the site files that point them at the test's
+ * hosts.
+ */
 final class ExampleTools {
 
     private ExampleTools() {}
@@ -21,7 +24,11 @@ final class ExampleTools {
         shell.require("command -v tofu", "OpenTofu on the PATH, for example conda-forge's package opentofu");
     }
 
-    /** Edits the copy of the examples in the working directory. The service is a script below {@code src/test/manual}. */
+    /**
+     * Writes the site files into the working directory's copy of the examples.
+     *
+     * @param service the path of a service script below {@code src/test/manual}
+     */
     static void writeSiteFiles(OperatorShell shell, String service) {
         shell.run("\"$TEST_SCRIPTS/write-sites\" provisioners \"$TEST_SCRIPTS/" + service + "\"");
     }

@@ -1,13 +1,16 @@
 package io.convoy.manual;
 
-/** The machines of brokers and ZooKeeper servers: directories that {@code src/test/manual/kafka/service} runs. */
+/**
+ * Controls the simulated hosts of brokers and ZooKeeper servers. Each host is a directory that {@code
+ * src/test/manual/kafka/service} manages.
+ */
 record KafkaHosts(OperatorShell shell) {
 
     /**
-     * Copies a file that {@code convoy orders --write} has written.
+     * Copies a file that {@code convoy orders --write} has written to a host.
      *
-     * @param written its path below {@code new-nodes}
-     * @param installed its path on the host
+     * @param sourcePath its path below {@code new-nodes}
+     * @param hostPath its path on the host
      */
     void install(String host, String written, String installed) {
         shell.run("install -D -m 600 new-nodes/" + written + " \"$TEST_ROOT/hosts/" + host + "/" + installed + "\"");
@@ -17,7 +20,7 @@ record KafkaHosts(OperatorShell shell) {
         service("start", host);
     }
 
-    /** Returns when the process has ended. */
+    /** Stops the host's process, and waits until it has exited. */
     void stop(String host) {
         service("stop", host);
     }

@@ -11,17 +11,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The instructions of a Markdown page.
+ * Parses the instructions in a Markdown page of the manual.
  *
- * <p>A block fenced as {@code bash} holds commands. Each starts in the first column and continues on the indented lines below it. A
- * block whose fence has {@code title="FILE"} is a file that the operator saves under that name. All other blocks are illustrations.
+ * <p>A block fenced as {@code bash} holds commands. Each starts in the first column and continues on the indented lines
+ * below it. A block whose fence has {@code title="FILE"} is a file that the operator saves under that name. All other
+ * blocks are illustrations.
  */
 record ManualPage(String name, String text) {
 
     private static final String FENCE = "```";
     private static final Pattern TITLE = Pattern.compile("title=\"([^\"]+)\"");
 
-    /** One thing that the page tells the operator to do. */
+    /** One action that the page asks the operator to take. */
     sealed interface Instruction {
 
         /** Returns the command, or {@code save FILE}. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class OperatorShell implements AfterEachCallback {
 
-    /** Where the scripts are that start clusters and clients; commands find it in {@code $TEST_SCRIPTS}. */
+    /** The directory of the scripts that start clusters and clients. Commands find it in {@code $TEST_SCRIPTS}. */
     static final Path SCRIPTS = Path.of("src/test/manual").toAbsolutePath();
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
@@ -47,7 +47,7 @@ final class OperatorShell implements AfterEachCallback {
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final List<Walkthrough> walkthroughs = new ArrayList<>();
 
-    /** Creates the shell of a test that moves the named cluster. */
+    /** Creates the shell for a test that migrates the named cluster. */
     OperatorShell(String cluster) {
         this.cluster = cluster;
         try {
@@ -69,7 +69,10 @@ final class OperatorShell implements AfterEachCallback {
         return root.resolve("work");
     }
 
-    /** Returns a directory beside the operator's for the test's own servers and clients; commands find it in {@code $TEST_ROOT}. */
+    /**
+     * Returns the parent of the working directory, which also holds the test's own servers and clients. Commands find
+     * it in {@code $TEST_ROOT}.
+     */
     Path root() {
         return root;
     }
@@ -104,7 +107,7 @@ final class OperatorShell implements AfterEachCallback {
         return walkthrough;
     }
 
-    /** Fails with advice unless the probe, a command, succeeds. */
+    /** Fails the test with installation advice unless the probe command succeeds. */
     void require(String probe, String whatToInstall) {
         assertThat(execute(probe).exitCode())
                 .as("This test needs %s (.ci/run installs it): '%s' failed", whatToInstall, probe)
@@ -127,10 +130,10 @@ final class OperatorShell implements AfterEachCallback {
 
     record Result(int exitCode, String output) {}
 
-    /** Runs a command whatever its exit code is. */
+    /** Runs a command and returns its result, whatever the exit code is. */
     Result execute(String script) {
         try {
-            // A file instead of a pipe, which a process in the background would hold open.
+            // The output goes to a file, because a background process would hold a pipe open.
             Path output = Files.createTempFile(root, "output-", ".txt");
             log("$ " + script);
             Process process = start(script, output);
@@ -204,7 +207,7 @@ final class OperatorShell implements AfterEachCallback {
         return builder.start();
     }
 
-    /** The launcher never rebuilds, and notes the server's process id. */
+    /** Installs a launcher script that never rebuilds Convoy and that records the server's process id. */
     private Path installConvoy() throws IOException {
         Path jar = Path.of(System.getProperty("convoy.jar", "target/quarkus-app/quarkus-run.jar"));
         Path installation = Files.createDirectory(root.resolve("convoy"));
@@ -229,7 +232,10 @@ final class OperatorShell implements AfterEachCallback {
         }
     }
 
-    /** Convoy ends first and in good order, so that it stops its PostgreSQL and starts no more nodes. */
+    /**
+     * Ends all recorded processes. Convoy is stopped first and gracefully, so that it stops its PostgreSQL and starts
+     * no more nodes.
+     */
     private void endProcesses() throws IOException {
         for (ProcessHandle server : findProcess(pidDirectory().resolve("convoy"))) {
             server.destroy();
@@ -242,7 +248,10 @@ final class OperatorShell implements AfterEachCallback {
         }
     }
 
-    /** Ignores a process that started after the file was written: it has only inherited the id. */
+    /**
+     * Returns the process that the file names, if it is running. A process that started after the file was written has
+     * only reused the id, and is ignored.
+     */
     private static List<ProcessHandle> findProcess(Path pidFile) throws IOException {
         if (!Files.exists(pidFile) || read(pidFile).isBlank()) {
             return List.of();

@@ -14,7 +14,9 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/** Another application in the old ZooKeeper ensemble, with persistent znodes and a session that holds a lock. */
+/**
+ * Imitates another application in the old ZooKeeper ensemble, with persistent znodes and a session that holds a lock.
+ */
 final class OtherTenant implements AutoCloseable {
 
     private static final String ROOT = "/scheduler";
@@ -36,12 +38,15 @@ final class OtherTenant implements AutoCloseable {
         return new OtherTenant(client);
     }
 
-    /** Any write or re-creation of a znode would change its {@link Stat}. */
+    /**
+     * Asserts that the application's znodes are unchanged. Any write or re-creation of a znode would change its {@link
+     * Stat}.
+     */
     void assertUntouched() throws KeeperException, InterruptedException {
         assertThat(readVersions()).hasSize(4).isEqualTo(before);
     }
 
-    /** Asserts that a new server holds the Kafka cluster and nothing else. */
+    /** Asserts that a new ZooKeeper server holds the Kafka cluster's znodes and no others. */
     static void assertAbsentFrom(String address) throws IOException, KeeperException, InterruptedException {
         ZooKeeper client = connect(address);
         try {

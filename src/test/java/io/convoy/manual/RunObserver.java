@@ -27,7 +27,10 @@ final class RunObserver {
         this.cluster = cluster;
     }
 
-    /** Waits until the step whose id has this ending is under way, and returns its id. Fails at once if the run stops before. */
+    /**
+     * Waits until the step whose id has this suffix is in progress, and returns its id. The test fails at once if the
+     * run stops first.
+     */
     String awaitStep(String ending) {
         return await("the step " + ending)
                 .atMost(Duration.ofMinutes(10))
@@ -36,7 +39,10 @@ final class RunObserver {
                 .orElseThrow();
     }
 
-    /** Returns what {@code convoy explain} would print, once it contains the text. Fails at once if the run stops before. */
+    /**
+     * Returns what {@code convoy explain} would print, once it contains the text. The test fails at once if the run
+     * stops first.
+     */
     String awaitExplanation(String text) {
         return await("an explanation with '" + text + "'")
                 .atMost(Duration.ofMinutes(5))
@@ -44,7 +50,9 @@ final class RunObserver {
                 .until(this::explain, explanation -> explanation.contains(text));
     }
 
-    /** Waits until the step whose id has this ending is under way or done; a short step may never be seen under way. */
+    /**
+     * Waits until the step whose id has this suffix is in progress or done. A short step may never be seen in progress.
+     */
     void awaitBegun(String ending) {
         await("the start of the step " + ending)
                 .atMost(Duration.ofMinutes(5))

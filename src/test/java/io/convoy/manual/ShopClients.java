@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A gocql client and a Python client that write and read in one datacenter until they are stopped. */
+/** Runs a gocql client and a Python client that write and read in one datacenter until they are stopped. */
 final class ShopClients {
 
-    /** Debian's Python has the driver. */
+    /** The command of the Python client. It needs Debian's Python, which has the Cassandra driver. */
     static final String SHOP = "\"$TEST_SCRIPTS/cassandra/shop.py\" ";
 
     private static final List<String> DRIVERS = List.of("gocql", "python");
@@ -34,9 +34,9 @@ final class ShopClients {
     }
 
     /**
-     * Returns when the cluster has acknowledged a write of each client.
+     * Starts the clients, and returns when the cluster has acknowledged a write of each.
      *
-     * @param gocqlPolicy {@code filtered}, or {@code local} for one that keeps its connections to all nodes
+     * @param gocqlPolicy {@code filtered}, or {@code local} for a client that keeps its connections to all nodes
      */
     static ShopClients start(OperatorShell shell, String contactPoint, String datacenter, String gocqlPolicy) {
         ShopClients clients = new ShopClients(shell, datacenter);

@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 
-/** Clients that use the wrong datacenter during {@link FirstCassandraMoveIT}, and what the operator sees of them. */
+/**
+ * Runs clients that use the wrong datacenter during {@link FirstCassandraMoveIT}, and asserts what the operator sees of
+ * them.
+ */
 final class StrayClients {
 
     private final OperatorShell shell;
@@ -24,7 +27,10 @@ final class StrayClients {
         this.readerLog = shell.root().resolve("gocql-default.log");
     }
 
-    /** Call it before the server starts: the reader tries a node again after a second, so the server need not wait 70. */
+    /**
+     * Starts a reader with gocql's default policy. Call this before the server starts, because it shortens the server's
+     * wait for reconnecting clients from 70 seconds; this reader retries a node after one second.
+     */
     void startReaderWithDefaultPolicy(String contactPoint) {
         shell.run("export CONVOY_CASSANDRA_CLIENTS_RECONNECT_WAIT=25s");
         shell.run("\"$TEST_ROOT/gocql\" default %s none /dev/null > '%s' 2>&1 & echo $! > '%s'"
@@ -42,7 +48,7 @@ final class StrayClients {
                 .contains("client shop/gocql", "client shop/python");
     }
 
-    /** The rebuild and the comparison take far longer than the job. */
+    /** Runs a short job against a new node. It ends in time, because the rebuild and the comparison take far longer. */
     void runJobDuringTheRebuild(String newNode) {
         run.awaitBegun("-freeze-schema");
         runJob(newNode);
@@ -53,7 +59,10 @@ final class StrayClients {
                 .contains("client shop/gocql", "sent more than heartbeats", "[\"shop.carts\",\"\",\"1 request\"]");
     }
 
-    /** The gate is polled once a minute, so a pause and its end bring the next poll forward. */
+    /**
+     * Asserts that a job on an old node blocks the point of no return. The gate is polled only once a minute, so the
+     * run is paused and resumed to trigger the next poll.
+     */
     void assertLateJobStopsThePointOfNoReturn(String oldNode) throws IOException {
         softly.assertThat(findRows("Clients of us-east during"))
                 .as("gocql's idle pool")

@@ -33,7 +33,7 @@ final class Walkthrough {
         return runThrough(prefix, 0);
     }
 
-    /** Like {@link #runThrough(String)}, for a command for which the page announces another exit code than 0. */
+    /** Works like {@link #runThrough(String)}, for a command for which the page announces an exit code other than 0. */
     String runThrough(String prefix, int exitCode) {
         runUpTo(prefix);
         return runNext(exitCode);
