@@ -155,7 +155,7 @@ data:
        "id": 4,
        "type": "stat",
        "title": "Holds",
-       "description": "Holds that stand",
+       "description": "Active holds",
        "gridPos": {
         "x": 12,
         "y": 0,

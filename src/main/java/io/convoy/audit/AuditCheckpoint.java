@@ -17,15 +17,15 @@ import java.util.Base64;
  * <p>Its text form is one line: {@code convoy-audit-1 SEQUENCE HASH TIME KEY SIGNATURE}. KEY is the public key and
  * SIGNATURE is the Ed25519 signature of the preceding text, both in Base64.
  */
-public record AuditCheckpoint(long sequence, Digest hash, Instant at, String key, String signature) {
+public record AuditCheckpoint(long sequence, Digest hash, Instant signedAt, String publicKey, String signature) {
 
     static final String ALGORITHM = "Ed25519";
 
-    private static final String FORM = "convoy-audit-1";
-    private static final int WORDS = 6;
+    private static final String FORMAT_ID = "convoy-audit-1";
+    private static final int FIELD_COUNT = 6;
 
-    static String signed(long sequence, Digest hash, Instant at, String key) {
-        return String.join(" ", FORM, String.valueOf(sequence), hash.value(), at.toString(), key);
+    static String formatSignedText(long sequence, Digest hash, Instant signedAt, String publicKey) {
+        return String.join(" ", FORMAT_ID, String.valueOf(sequence), hash.value(), signedAt.toString(), publicKey);
     }
 
     /**
@@ -34,29 +34,29 @@ public record AuditCheckpoint(long sequence, Digest hash, Instant at, String key
      * @throws IllegalArgumentException if the line is not a checkpoint or was altered
      */
     public static AuditCheckpoint parse(String line) {
-        String[] words = line.strip().split(" ", -1);
-        if (words.length != WORDS || !words[0].equals(FORM)) {
-            throw new IllegalArgumentException("This is not a checkpoint of an audit log: it starts with " + FORM);
+        String[] fields = line.strip().split(" ", -1);
+        if (fields.length != FIELD_COUNT || !fields[0].equals(FORMAT_ID)) {
+            throw new IllegalArgumentException("This is not a checkpoint of an audit log: it starts with " + FORMAT_ID);
         }
         try {
-            AuditCheckpoint read = new AuditCheckpoint(
-                    Long.parseLong(words[1]), new Digest(words[2]), Instant.parse(words[3]), words[4], words[5]);
-            if (!read.isGenuine()) {
-                throw new IllegalArgumentException("The checkpoint at entry " + read.sequence() + " was altered");
+            AuditCheckpoint checkpoint = new AuditCheckpoint(
+                    Long.parseLong(fields[1]), new Digest(fields[2]), Instant.parse(fields[3]), fields[4], fields[5]);
+            if (!checkpoint.hasValidSignature()) {
+                throw new IllegalArgumentException("The checkpoint at entry " + checkpoint.sequence() + " was altered");
             }
-            return read;
+            return checkpoint;
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("The checkpoint's time is not valid", e);
         }
     }
 
-    private boolean isGenuine() {
+    private boolean hasValidSignature() {
         try {
-            Signature check = Signature.getInstance(ALGORITHM);
-            check.initVerify(KeyFactory.getInstance(ALGORITHM)
-                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(key))));
-            check.update(signed(sequence, hash, at, key).getBytes(StandardCharsets.UTF_8));
-            return check.verify(Base64.getDecoder().decode(signature));
+            Signature verifier = Signature.getInstance(ALGORITHM);
+            verifier.initVerify(KeyFactory.getInstance(ALGORITHM)
+                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(publicKey))));
+            verifier.update(formatSignedText(sequence, hash, signedAt, publicKey).getBytes(StandardCharsets.UTF_8));
+            return verifier.verify(Base64.getDecoder().decode(signature));
         } catch (GeneralSecurityException e) {
             return false;
         }
@@ -64,6 +64,6 @@ public record AuditCheckpoint(long sequence, Digest hash, Instant at, String key
 
     @Override
     public String toString() {
-        return signed(sequence, hash, at, key) + " " + signature;
+        return formatSignedText(sequence, hash, signedAt, publicKey) + " " + signature;
     }
 }

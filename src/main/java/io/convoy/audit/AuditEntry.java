@@ -9,4 +9,4 @@ import io.convoy.base.Digest;
  * @param previous the hash of the previous entry; 64 zeros for the first entry
  * @param hash the hash over the sequence number, the action and the previous hash
  */
-public record AuditEntry(long sequence, AuditAct act, Digest previous, Digest hash) {}
+public record AuditEntry(long sequence, AuditAction act, Digest previous, Digest hash) {}

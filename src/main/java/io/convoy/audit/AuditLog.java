@@ -21,18 +21,18 @@ import java.util.Optional;
 public class AuditLog {
 
     /** The maximum number of entries that one query returns. */
-    public static final int MOST_LISTED = 1000;
+    public static final int MAX_PAGE_SIZE = 1000;
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
 
-    private final AuditStore table;
-    private final PendingEntries pending;
+    private final AuditStore store;
+    private final PendingAuditEntries pendingEntries;
 
-    AuditLog(AuditStore table, PendingEntries pending) {
-        this.table = table;
-        this.pending = pending;
+    AuditLog(AuditStore store, PendingAuditEntries pendingEntries) {
+        this.store = store;
+        this.pendingEntries = pendingEntries;
     }
 
     /**
@@ -43,13 +43,13 @@ public class AuditLog {
      * @param details plain strings, numbers, lists and maps; never a secret
      */
     @Transactional(TxType.MANDATORY)
-    public void record(Actor actor, String act, String subject, Map<String, ?> details) {
-        pending.add(new PendingEntry(actor, act, subject, json(details)));
+    public void record(Actor actor, String action, String subject, Map<String, ?> details) {
+        pendingEntries.add(new PendingAuditEntry(actor, action, subject, toJson(details)));
     }
 
     /** Appends the transaction's entries now. It is called just before the commit, by code whose locks follow the head of the log. */
     public void flush() {
-        pending.flush();
+        pendingEntries.flush();
     }
 
     /**
@@ -60,9 +60,9 @@ public class AuditLog {
      * @param subject if present, only entries about this subject are listed
      */
     @Transactional
-    public List<AuditEntry> list(long after, int limit, Optional<String> subject) {
-        int most = Math.max(1, Math.min(limit, MOST_LISTED));
-        return subject.map(given -> table.listAbout(given, after, most)).orElseGet(() -> table.list(after, most));
+    public List<AuditEntry> listEntries(long afterSequence, int limit, Optional<String> subject) {
+        int pageSize = Math.max(1, Math.min(limit, MAX_PAGE_SIZE));
+        return subject.map(subjectName -> store.listBySubject(subjectName, afterSequence, pageSize)).orElseGet(() -> store.listEntries(afterSequence, pageSize));
     }
 
     /**
@@ -72,8 +72,8 @@ public class AuditLog {
      *     the end
      */
     @Transactional
-    public List<AuditEntry> search(AuditQuery query, long before, int limit) {
-        return table.search(query, before, Math.max(1, Math.min(limit, MOST_LISTED)));
+    public List<AuditEntry> searchEntries(AuditQuery query, long beforeSequence, int limit) {
+        return store.searchEntries(query, beforeSequence, Math.max(1, Math.min(limit, MAX_PAGE_SIZE)));
     }
 
     /**
@@ -81,49 +81,49 @@ public class AuditLog {
      * large as a document.
      */
     @Transactional
-    public List<AuditMark> marks(String subject, String act) {
-        return table.marks(subject, act);
+    public List<AuditEntrySummary> listSummaries(String subject, String action) {
+        return store.listSummaries(subject, action);
     }
 
     /** Returns the sequence number of the last entry, or 0 if the log is empty. */
     @Transactional
     public long lastSequence() {
-        return table.head().sequence();
+        return store.readHead().sequence();
     }
 
     @Transactional
-    AuditChain head() {
-        return table.head();
+    AuditChainHead readHead() {
+        return store.readHead();
     }
 
     /**
      * Verifies the hash chain from its first entry and compares its end with the stored head. Only one page of entries
      * is in memory at a time.
      */
-    public AuditProof verify() {
-        return verify(List.of());
+    public AuditVerification verifyChain() {
+        return verifyChain(List.of());
     }
 
     /** Verifies the hash chain like {@link #verifyChain()}, and also checks that it matches the given checkpoints. */
     @Transactional(TxType.REQUIRES_NEW)
-    public AuditProof verify(List<AuditCheckpoint> checkpoints) {
+    public AuditVerification verifyChain(List<AuditCheckpoint> checkpoints) {
         // Entries are appended concurrently, so the entries and the head must be read from one snapshot.
-        table.standStill();
-        CheckedChain chain = new CheckedChain(table.head(), checkpoints);
-        List<AuditEntry> page = table.list(chain.sequence(), MOST_LISTED);
+        store.beginReadOnlySnapshot();
+        AuditChainVerifier verifier = new AuditChainVerifier(store.readHead(), checkpoints);
+        List<AuditEntry> page = store.listEntries(verifier.verifiedSequence(), MAX_PAGE_SIZE);
         while (!page.isEmpty()) {
             for (AuditEntry entry : page) {
-                Optional<String> broken = chain.follow(entry);
-                if (broken.isPresent()) {
-                    return chain.proof(broken);
+                Optional<String> violation = verifier.verifyEntry(entry);
+                if (violation.isPresent()) {
+                    return verifier.toResult(violation);
                 }
             }
-            page = table.list(chain.sequence(), MOST_LISTED);
+            page = store.listEntries(verifier.verifiedSequence(), MAX_PAGE_SIZE);
         }
-        return chain.proof(chain.wrongEnd());
+        return verifier.toResult(verifier.verifyEnd());
     }
 
-    private static String json(Map<String, ?> details) {
+    private static String toJson(Map<String, ?> details) {
         try {
             return JSON.writeValueAsString(details);
         } catch (JsonProcessingException e) {

@@ -17,8 +17,8 @@ import java.util.Optional;
  * @param text matches entries whose subject or details contain this text, ignoring case
  */
 public record AuditQuery(
-        Optional<String> who,
-        Optional<String> act,
+        Optional<String> person,
+        Optional<String> action,
         Optional<String> cluster,
         Optional<Instant> from,
         Optional<Instant> until,
@@ -28,35 +28,35 @@ public record AuditQuery(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /** An SQL condition with its bind parameters. */
-    record Condition(String sql, List<Object> parameters) {}
+    record SqlCondition(String sql, List<Object> parameters) {}
 
-    Condition condition() {
-        List<String> all = new ArrayList<>(List.of("true"));
+    SqlCondition toSqlCondition() {
+        List<String> clauses = new ArrayList<>(List.of("true"));
         List<Object> parameters = new ArrayList<>();
-        who.ifPresent(person -> {
-            all.add("(actor = ? or starts_with(actor, ?))");
-            parameters.addAll(List.of(person, person + "/"));
+        person.ifPresent(personName -> {
+            clauses.add("(actor = ? or starts_with(actor, ?))");
+            parameters.addAll(List.of(personName, personName + "/"));
         });
-        act.ifPresent(word -> {
-            all.add("starts_with(act, ?)");
-            parameters.add(word);
+        action.ifPresent(prefix -> {
+            clauses.add("starts_with(act, ?)");
+            parameters.add(prefix);
         });
         cluster.ifPresent(name -> {
-            all.add("subject in (?, ?)");
+            clauses.add("subject in (?, ?)");
             parameters.addAll(List.of(name, "cluster:" + name));
         });
-        from.ifPresent(begin -> {
-            all.add("at >= ?");
-            parameters.add(begin.atOffset(ZoneOffset.UTC));
+        from.ifPresent(start -> {
+            clauses.add("at >= ?");
+            parameters.add(start.atOffset(ZoneOffset.UTC));
         });
         until.ifPresent(end -> {
-            all.add("at <= ?");
+            clauses.add("at <= ?");
             parameters.add(end.atOffset(ZoneOffset.UTC));
         });
-        text.ifPresent(words -> {
-            all.add("strpos(lower(subject || ' ' || details), lower(?)) > 0");
-            parameters.add(words);
+        text.ifPresent(searchText -> {
+            clauses.add("strpos(lower(subject || ' ' || details), lower(?)) > 0");
+            parameters.add(searchText);
         });
-        return new Condition(String.join(" and ", all), List.copyOf(parameters));
+        return new SqlCondition(String.join(" and ", clauses), List.copyOf(parameters));
     }
 }

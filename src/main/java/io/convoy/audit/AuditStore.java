@@ -2,7 +2,7 @@ package io.convoy.audit;
 
 import io.convoy.base.Actor;
 import io.convoy.base.Digest;
-import io.convoy.database.Parameters;
+import io.convoy.database.PreparedStatements;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -22,11 +22,11 @@ import javax.sql.DataSource;
 @ApplicationScoped
 class AuditStore {
 
-    private static final String HEAD = "select sequence, hash from audit_head";
+    private static final String SELECT_HEAD = "select sequence, hash from audit_head";
 
-    private static final String LOCK_HEAD = HEAD + " for update";
+    private static final String LOCK_HEAD = SELECT_HEAD + " for update";
 
-    private static final String MOVE_HEAD = "update audit_head set sequence = ?, hash = ? where sequence = ?";
+    private static final String UPDATE_HEAD = "update audit_head set sequence = ?, hash = ? where sequence = ?";
 
     private static final String APPEND = """
             insert into audit_entry (sequence, at, actor, act, subject, details, previous, hash)
@@ -41,7 +41,7 @@ class AuditStore {
             limit ?
             """;
 
-    private static final String LIST_ABOUT = """
+    private static final String LIST_BY_SUBJECT = """
             select sequence, at, actor, act, subject, details, previous, hash
             from audit_entry
             where subject = ? and sequence > ?
@@ -57,7 +57,7 @@ class AuditStore {
             limit ?
             """;
 
-    private static final String NAMING = """
+    private static final String LIST_MENTIONING = """
             select sequence, at, actor, act, subject, details, previous, hash
             from audit_entry
             where sequence > ? and exists (select from unnest(?::text[]) name where strpos(details, name) > 0)
@@ -65,25 +65,25 @@ class AuditStore {
             limit ?
             """;
 
-    private static final String MARKS = """
+    private static final String LIST_SUMMARIES = """
             select sequence, at, actor, left(details, 4000)
             from audit_entry
             where subject = ? and act = ?
             order by sequence
             """;
 
-    private final DataSource database;
+    private final DataSource dataSource;
 
-    AuditStore(DataSource database) {
-        this.database = database;
+    AuditStore(DataSource dataSource) {
+        this.dataSource = dataSource;
     }
 
     /**
      * Makes the transaction read-only and lets it read from one snapshot. This must be the transaction's first
      * statement.
      */
-    void standStill() {
-        try (Connection connection = database.getConnection();
+    void beginReadOnlySnapshot() {
+        try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("set transaction isolation level repeatable read, read only");
         } catch (SQLException e) {
@@ -91,17 +91,17 @@ class AuditStore {
         }
     }
 
-    AuditChain head() {
-        return head(HEAD);
+    AuditChainHead readHead() {
+        return queryHead(SELECT_HEAD);
     }
 
     /** Returns the head of the chain and locks it until the transaction ends. */
-    AuditChain lockHead() {
-        return head(LOCK_HEAD);
+    AuditChainHead lockHead() {
+        return queryHead(LOCK_HEAD);
     }
 
-    void append(AuditEntry entry) {
-        execute(
+    void appendEntry(AuditEntry entry) {
+        updateOneRow(
                 APPEND,
                 entry.sequence(),
                 entry.act().at().atOffset(ZoneOffset.UTC),
@@ -111,81 +111,81 @@ class AuditStore {
                 entry.act().details(),
                 entry.previous().value(),
                 entry.hash().value());
-        execute(MOVE_HEAD, entry.sequence(), entry.hash().value(), entry.sequence() - 1);
+        updateOneRow(UPDATE_HEAD, entry.sequence(), entry.hash().value(), entry.sequence() - 1);
     }
 
-    List<AuditEntry> list(long after, int limit) {
-        return query(LIST, AuditStore::entry, after, limit);
+    List<AuditEntry> listEntries(long afterSequence, int limit) {
+        return queryRows(LIST, AuditStore::readEntry, afterSequence, limit);
     }
 
-    List<AuditEntry> listAbout(String subject, long after, int limit) {
-        return query(LIST_ABOUT, AuditStore::entry, subject, after, limit);
+    List<AuditEntry> listBySubject(String subject, long afterSequence, int limit) {
+        return queryRows(LIST_BY_SUBJECT, AuditStore::readEntry, subject, afterSequence, limit);
     }
 
     /** Returns the entries that match the query, newest first. */
-    List<AuditEntry> search(AuditQuery query, long before, int limit) {
-        AuditQuery.Condition condition = query.condition();
+    List<AuditEntry> searchEntries(AuditQuery query, long beforeSequence, int limit) {
+        AuditQuery.SqlCondition condition = query.toSqlCondition();
         List<Object> parameters = new ArrayList<>(condition.parameters());
-        parameters.add(0, before);
+        parameters.add(0, beforeSequence);
         parameters.add(limit);
-        return query(SEARCH.formatted(condition.sql()), AuditStore::entry, parameters.toArray());
+        return queryRows(SEARCH.formatted(condition.sql()), AuditStore::readEntry, parameters.toArray());
     }
 
     /** Returns the entries after a sequence number whose details contain one of the texts. */
-    List<AuditEntry> naming(List<String> texts, long after, int limit) {
-        return query(NAMING, AuditStore::entry, after, texts.toArray(String[]::new), limit);
+    List<AuditEntry> listMentioning(List<String> texts, long afterSequence, int limit) {
+        return queryRows(LIST_MENTIONING, AuditStore::readEntry, afterSequence, texts.toArray(String[]::new), limit);
     }
 
-    List<AuditMark> marks(String subject, String act) {
-        return query(
-                MARKS,
-                row -> new AuditMark(
+    List<AuditEntrySummary> listSummaries(String subject, String action) {
+        return queryRows(
+                LIST_SUMMARIES,
+                row -> new AuditEntrySummary(
                         row.getLong(1),
                         row.getObject(2, OffsetDateTime.class).toInstant(),
                         new Actor(row.getString(3)),
-                        AuditMark.comment(row.getString(4))),
+                        AuditEntrySummary.extractComment(row.getString(4))),
                 subject,
-                act);
+                action);
     }
 
-    private AuditChain head(String sql) {
-        return query(sql, row -> new AuditChain(row.getLong(1), new Digest(row.getString(2))))
+    private AuditChainHead queryHead(String sql) {
+        return queryRows(sql, row -> new AuditChainHead(row.getLong(1), new Digest(row.getString(2))))
                 .get(0);
     }
 
-    private static AuditEntry entry(ResultSet row) throws SQLException {
-        AuditAct act = new AuditAct(
+    private static AuditEntry readEntry(ResultSet row) throws SQLException {
+        AuditAction action = new AuditAction(
                 row.getObject(2, OffsetDateTime.class).toInstant(),
                 new Actor(row.getString(3)),
                 row.getString(4),
                 row.getString(5),
                 row.getString(6));
-        return new AuditEntry(row.getLong(1), act, new Digest(row.getString(7)), new Digest(row.getString(8)));
+        return new AuditEntry(row.getLong(1), action, new Digest(row.getString(7)), new Digest(row.getString(8)));
     }
 
     private interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    private <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) {
-        try (Connection connection = database.getConnection();
-                PreparedStatement statement = Parameters.prepare(connection, sql, parameters);
+    private <T> List<T> queryRows(String sql, RowReader<T> reader, Object... parameters) {
+        try (Connection connection = dataSource.getConnection();
+                PreparedStatement statement = PreparedStatements.prepare(connection, sql, parameters);
                 ResultSet rows = statement.executeQuery()) {
-            List<T> found = new ArrayList<>();
+            List<T> results = new ArrayList<>();
             while (rows.next()) {
-                found.add(reader.read(rows));
+                results.add(reader.read(rows));
             }
-            return found;
+            return results;
         } catch (SQLException e) {
             throw new IllegalStateException("The audit log cannot be read", e);
         }
     }
 
-    private void execute(String sql, Object... parameters) {
-        try (Connection connection = database.getConnection();
-                PreparedStatement statement = Parameters.prepare(connection, sql, parameters)) {
-            int rows = statement.executeUpdate();
-            if (rows != 1) {
+    private void updateOneRow(String sql, Object... parameters) {
+        try (Connection connection = dataSource.getConnection();
+                PreparedStatement statement = PreparedStatements.prepare(connection, sql, parameters)) {
+            int rowCount = statement.executeUpdate();
+            if (rowCount != 1) {
                 throw new IllegalStateException("The audit log's head has moved although it was locked");
             }
         } catch (SQLException e) {

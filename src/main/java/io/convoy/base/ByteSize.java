@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** An amount of data in bytes, written as in {@code 12TiB} (B, KiB, MiB, GiB, TiB, PiB). */
 public record ByteSize(long bytes) implements Comparable<ByteSize> {
 
-    private static final Pattern FORM = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*(B|KiB|MiB|GiB|TiB|PiB)");
+    private static final Pattern FORMAT = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*(B|KiB|MiB|GiB|TiB|PiB)");
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
 
     public ByteSize {
@@ -22,7 +22,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
      * @throws IllegalArgumentException if the text is invalid; the message describes the accepted format
      */
     public static ByteSize parse(String text) {
-        Matcher matcher = FORM.matcher(text.strip());
+        Matcher matcher = FORMAT.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a size: write a number and B, KiB, MiB, GiB, TiB or PiB, as in 12TiB");
@@ -41,7 +41,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
      * Formats the size without rounding, so that parsing the text gives the same value. It falls back to bytes if the
      * short form would round.
      */
-    public String exact() {
+    public String toExactString() {
         return parse(toString()).equals(this) ? toString() : bytes + "B";
     }
 
@@ -50,12 +50,12 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
     }
 
     /** Returns the smallest power of two that is at least this size. */
-    public ByteSize roundedUp() {
+    public ByteSize roundUpToPowerOfTwo() {
         return bytes <= 1 ? this : new ByteSize(Long.highestOneBit(bytes - 1) << 1);
     }
 
     /** Returns the largest power of two that is at most this size. */
-    public ByteSize roundedDown() {
+    public ByteSize roundDownToPowerOfTwo() {
         return new ByteSize(Long.highestOneBit(bytes));
     }
 

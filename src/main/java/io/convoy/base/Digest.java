@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 /** The SHA-256 of a document's bytes, written as {@code sha256:} and 64 hexadecimal digits. */
 public record Digest(@JsonValue String value) {
 
-    private static final Pattern FORM = Pattern.compile("sha256:[0-9a-f]{64}");
+    private static final Pattern FORMAT = Pattern.compile("sha256:[0-9a-f]{64}");
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Digest {
-        if (!FORM.matcher(value).matches()) {
+        if (!FORMAT.matcher(value).matches()) {
             throw new IllegalArgumentException(
                     "'" + value + "' is not a digest: it reads sha256: and 64 hexadecimal digits");
         }

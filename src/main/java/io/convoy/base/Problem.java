@@ -16,7 +16,7 @@ public record Problem(int line, int column, String pointer, String message) {
 
     @Override
     public String toString() {
-        String place = line > 0 ? "line " + line + ", column " + column + ": " : "";
-        return place + (pointer.isEmpty() ? "" : pointer + ": ") + message;
+        String location = line > 0 ? "line " + line + ", column " + column + ": " : "";
+        return location + (pointer.isEmpty() ? "" : pointer + ": ") + message;
     }
 }

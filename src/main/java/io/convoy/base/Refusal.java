@@ -59,11 +59,11 @@ public final class Refusal extends RuntimeException {
         return new Refusal(Kind.TOO_LARGE, detail, List.of(), Optional.empty());
     }
 
-    public static Refusal changed(String detail) {
+    public static Refusal versionMismatch(String detail) {
         return new Refusal(Kind.CHANGED, detail, List.of(), Optional.empty());
     }
 
-    public static Refusal unconditional(String detail) {
+    public static Refusal preconditionRequired(String detail) {
         return new Refusal(Kind.UNCONDITIONAL, detail, List.of(), Optional.empty());
     }
 

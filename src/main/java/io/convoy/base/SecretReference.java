@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** Where a secret is to be found, never the secret: {@code env:NAME}, {@code file:/path} or {@code kubernetes:namespace/name[/key]}. */
 public record SecretReference(@JsonValue String value) {
 
-    private static final Pattern FORM =
+    private static final Pattern FORMAT =
             Pattern.compile("env:[A-Za-z_][A-Za-z0-9_]*|file:[^\\p{Cntrl}]+|kubernetes:[^/]+/.+");
 
     /** The maximum number of bytes read from a secret file. A key store password or PEM key is far shorter. */
-    private static final int LONGEST = 65_536;
+    private static final int MAX_SECRET_BYTES = 65_536;
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public SecretReference {
@@ -35,7 +35,7 @@ public record SecretReference(@JsonValue String value) {
     }
 
     public static boolean isValid(String text) {
-        return FORM.matcher(text).matches();
+        return FORMAT.matcher(text).matches();
     }
 
     /**
@@ -46,7 +46,7 @@ public record SecretReference(@JsonValue String value) {
      * @throws IllegalStateException where it is not to be had; the message does not reveal whether a forbidden secret exists
      */
     public String read(Map<String, String> environment) {
-        return find(environment::get).orElseThrow(this::unavailable);
+        return findSecret(environment::get).orElseThrow(this::createUnavailableError);
     }
 
     /**
@@ -54,26 +54,26 @@ public record SecretReference(@JsonValue String value) {
      *
      * @throws IllegalStateException if an allowed Kubernetes Secret cannot be read: a failed request must not count as "not set"
      */
-    public Optional<String> find(UnaryOperator<@Nullable String> environment) {
+    public Optional<String> findSecret(UnaryOperator<@Nullable String> environment) {
         return isAllowed() ? findAsConfigured(environment) : Optional.empty();
     }
 
     /** Returns whether the server's configuration allows users to supply this reference. */
     public boolean isAllowed() {
-        return Rules.configured().allow(this);
+        return SecretAccessRules.fromConfig().isReferenceAllowed(this);
     }
 
     /** Returns advice that names the setting which would allow this reference. */
-    public String describeAllowance() {
+    public String describeHowToAllow() {
         if (isKubernetes()) {
             return KubernetesSecretName.of(this)
-                    .map(secret -> "add " + secret.namespace() + "/" + secret.name() + " to convoy.secrets.kubernetes")
+                    .map(forbiddenFile -> "add " + forbiddenFile.namespace() + "/" + forbiddenFile.name() + " to convoy.secrets.kubernetes")
                     .orElse(
                             "write kubernetes:NAMESPACE/NAME or kubernetes:NAMESPACE/NAME/KEY, with names that Kubernetes allows");
         }
-        String place = value.substring(value.indexOf(':') + 1);
+        String location = value.substring(value.indexOf(':') + 1);
         return value.startsWith("env:")
-                ? "add " + place + " to convoy.secrets.environment"
+                ? "add " + location + " to convoy.secrets.environment"
                 : "put the secret into a file in one of convoy.secrets.directories";
     }
 
@@ -82,18 +82,18 @@ public record SecretReference(@JsonValue String value) {
      * configuration, which users cannot write.
      */
     public String readAsConfigured(Map<String, String> environment) {
-        return findAsConfigured(environment::get).orElseThrow(this::unavailable);
+        return findAsConfigured(environment::get).orElseThrow(this::createUnavailableError);
     }
 
     /** Reads the secret like {@link #readAsConfigured}, but returns empty if it is unavailable. */
     public Optional<String> findAsConfigured(UnaryOperator<@Nullable String> environment) {
-        String place = value.substring(value.indexOf(':') + 1);
+        String location = value.substring(value.indexOf(':') + 1);
         if (value.startsWith("env:")) {
-            return Optional.ofNullable(environment.apply(place)).map(String::strip);
+            return Optional.ofNullable(environment.apply(location)).map(String::strip);
         }
         return isKubernetes()
                 ? KubernetesSecretName.of(this).map(KubernetesSecretName::read)
-                : readFile(Path.of(place));
+                : readFile(Path.of(location));
     }
 
     /** Whether the reference names a Kubernetes Secret. */
@@ -103,15 +103,15 @@ public record SecretReference(@JsonValue String value) {
 
     private static Optional<String> readFile(Path file) {
         try (InputStream content = Files.newInputStream(file)) {
-            return Optional.of(new String(content.readNBytes(LONGEST), StandardCharsets.UTF_8).strip());
+            return Optional.of(new String(content.readNBytes(MAX_SECRET_BYTES), StandardCharsets.UTF_8).strip());
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private IllegalStateException unavailable() {
+    private IllegalStateException createUnavailableError() {
         if (isKubernetes()) {
-            return new IllegalStateException("This server may not read " + value + ": " + describeAllowance());
+            return new IllegalStateException("This server may not read " + value + ": " + describeHowToAllow());
         }
         return new IllegalStateException(value + " has no value that this server can use: check that it is set,"
                 + " readable, and allowed by convoy.secrets in the server's configuration");
@@ -126,33 +126,33 @@ public record SecretReference(@JsonValue String value) {
      * Which secrets of the server's machine may be named by those who write inventories, programs and discoveries. All that is read for
      * them passes here, so that nobody who reads can forget to ask.
      *
-     * @param environment names of variables; one {@code *} in each stands for any text, but never for the beginning of Convoy's own
+     * @param variablePatterns names of variables; one {@code *} in each stands for any text, but never for the beginning of Convoy's own
      * @param directories whose files may be named
-     * @param withheld files that never are: they let people into Convoy itself
+     * @param forbiddenFiles files that never are: they let people into Convoy itself
      * @param kubernetes patterns of Kubernetes Secrets, see {@link KubernetesSecretName#matches}; none by default
      */
-    record Rules(List<String> environment, List<Path> directories, List<Path> withheld, List<String> kubernetes) {
+    record SecretAccessRules(List<String> variablePatterns, List<Path> directories, List<Path> forbiddenFiles, List<String> kubernetes) {
 
-        private static final List<String> USUAL_ENVIRONMENT =
+        private static final List<String> DEFAULT_VARIABLE_PATTERNS =
                 List.of("*_CQL", "*_JMX", "*_KAFKA", "*_ZOOKEEPER", "*_TRUST", "*_KEYS", "*_HOOK", "*_HOOK_KEY");
-        private static final List<String> USUAL_DIRECTORIES = List.of("/etc/convoy");
+        private static final List<String> DEFAULT_DIRECTORIES = List.of("/etc/convoy");
 
-        Rules {
-            environment = List.copyOf(environment);
+        SecretAccessRules {
+            variablePatterns = List.copyOf(variablePatterns);
             directories = List.copyOf(directories);
-            withheld = List.copyOf(withheld);
+            forbiddenFiles = List.copyOf(forbiddenFiles);
             kubernetes = List.copyOf(kubernetes);
         }
 
         /** Reads the rules from the {@code convoy.secrets} settings. */
-        static Rules configured() {
+        static SecretAccessRules fromConfig() {
             Config config = ConfigProvider.getConfig();
-            return new Rules(
+            return new SecretAccessRules(
                     config.getOptionalValues("convoy.secrets.environment", String.class)
-                            .orElse(USUAL_ENVIRONMENT),
+                            .orElse(DEFAULT_VARIABLE_PATTERNS),
                     config
                             .getOptionalValues("convoy.secrets.directories", String.class)
-                            .orElse(USUAL_DIRECTORIES)
+                            .orElse(DEFAULT_DIRECTORIES)
                             .stream()
                             .map(Path::of)
                             .toList(),
@@ -163,34 +163,34 @@ public record SecretReference(@JsonValue String value) {
                             .orElse(List.of()));
         }
 
-        boolean allow(SecretReference reference) {
-            String place = reference.value().substring(reference.value().indexOf(':') + 1);
+        boolean isReferenceAllowed(SecretReference reference) {
+            String location = reference.value().substring(reference.value().indexOf(':') + 1);
             if (reference.value().startsWith("env:")) {
-                return environment.stream().anyMatch(pattern -> matches(pattern, place));
+                return variablePatterns.stream().anyMatch(pattern -> matchesPattern(pattern, location));
             }
             if (reference.isKubernetes()) {
                 return KubernetesSecretName.of(reference)
-                        .filter(secret -> kubernetes.stream().anyMatch(secret::matches))
+                        .filter(forbiddenFile -> kubernetes.stream().anyMatch(forbiddenFile::matches))
                         .isPresent();
             }
-            return allowFile(Path.of(place));
+            return isFileAllowed(Path.of(location));
         }
 
-        private boolean allowFile(Path file) {
+        private boolean isFileAllowed(Path file) {
             try {
                 // A symbolic link is judged by its target, not by its own location.
-                Path real = file.toRealPath();
-                return Files.isRegularFile(real)
+                Path realPath = file.toRealPath();
+                return Files.isRegularFile(realPath)
                         && directories.stream()
                                 .filter(Files::exists)
-                                .anyMatch(directory -> real.startsWith(real(directory)))
-                        && withheld.stream().filter(Files::exists).noneMatch(secret -> real.equals(real(secret)));
+                                .anyMatch(directory -> realPath.startsWith(resolveRealPath(directory)))
+                        && forbiddenFiles.stream().filter(Files::exists).noneMatch(forbiddenFile -> realPath.equals(resolveRealPath(forbiddenFile)));
             } catch (IOException e) {
                 return false;
             }
         }
 
-        private static Path real(Path path) {
+        private static Path resolveRealPath(Path path) {
             try {
                 return path.toRealPath();
             } catch (IOException e) {
@@ -198,18 +198,18 @@ public record SecretReference(@JsonValue String value) {
             }
         }
 
-        private static boolean matches(String pattern, String name) {
+        private static boolean matchesPattern(String pattern, String name) {
             int star = pattern.indexOf('*');
             if (star < 0) {
                 return pattern.equals(name);
             }
-            String before = pattern.substring(0, star);
-            String after = pattern.substring(star + 1);
-            boolean own = name.startsWith("CONVOY_") || name.startsWith("QUARKUS_");
-            return name.length() >= before.length() + after.length()
-                    && name.startsWith(before)
-                    && name.endsWith(after)
-                    && (!own || before.startsWith("CONVOY_") || before.startsWith("QUARKUS_"));
+            String prefix = pattern.substring(0, star);
+            String suffix = pattern.substring(star + 1);
+            boolean isServerVariable = name.startsWith("CONVOY_") || name.startsWith("QUARKUS_");
+            return name.length() >= prefix.length() + suffix.length()
+                    && name.startsWith(prefix)
+                    && name.endsWith(suffix)
+                    && (!isServerVariable || prefix.startsWith("CONVOY_") || prefix.startsWith("QUARKUS_"));
         }
     }
 }

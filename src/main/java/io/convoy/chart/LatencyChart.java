@@ -14,19 +14,19 @@ public final class LatencyChart {
 
     private static final int WIDTH = 900;
     private static final int HEIGHT = 180;
-    private static final int LEFT = 56;
-    private static final int TOP = 12;
+    private static final int LEFT_MARGIN = 56;
+    private static final int TOP_MARGIN = 12;
     private static final int BOTTOM = HEIGHT - 34;
 
     /** The axis ranges from a tenth of a millisecond to a hundred seconds. */
-    private static final double LEAST = 0.1;
+    private static final double MIN_MILLIS = 0.1;
 
     private static final int DECADES = 6;
-    private static final List<String> LABELS = List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s", "10 s", "100 s");
+    private static final List<String> AXIS_LABELS = List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s", "10 s", "100 s");
 
     private final List<Point> points;
     private final TimeAxis axis;
-    private final Svg svg = new Svg();
+    private final SvgWriter svg = new SvgWriter();
 
     /**
      * One latency sample.
@@ -40,51 +40,51 @@ public final class LatencyChart {
     private LatencyChart(List<Point> points, ZoneId zone) {
         this.points = points;
         Instant last = points.get(points.size() - 1).at();
-        this.axis = new TimeAxis(new Span(points.get(0).at(), last.plusSeconds(60)), zone, LEFT, WIDTH - LEFT - 10.0);
+        this.axis = new TimeAxis(new Span(points.get(0).at(), last.plusSeconds(60)), zone, LEFT_MARGIN, WIDTH - LEFT_MARGIN - 10.0);
     }
 
     /** Returns the {@code svg} element for at least one point. The page's style sheet must define its CSS classes. */
-    public static String of(List<Point> points, ZoneId zone) {
-        return new LatencyChart(points, zone).drawn();
+    public static String render(List<Point> points, ZoneId zone) {
+        return new LatencyChart(points, zone).drawChart();
     }
 
-    private String drawn() {
-        svg.open("svg").with("xmlns", "http://www.w3.org/2000/svg").with("class", "gantt");
-        svg.with("viewBox", "0 0 " + WIDTH + " " + HEIGHT).with("width", WIDTH).with("height", HEIGHT);
-        svg.with("role", "img")
-                .with("aria-label", "How long clients waited; the table below says the same")
-                .in();
+    private String drawChart() {
+        svg.startTag("svg").attribute("xmlns", "http://www.w3.org/2000/svg").attribute("class", "gantt");
+        svg.attribute("viewBox", "0 0 " + WIDTH + " " + HEIGHT).attribute("width", WIDTH).attribute("height", HEIGHT);
+        svg.attribute("role", "img")
+                .attribute("aria-label", "How long clients waited; the table below says the same")
+                .endStartTag();
         for (int decade = 0; decade <= DECADES; decade++) {
-            double y = y(LEAST * Math.pow(10, decade));
-            svg.line("g-grid", LEFT, y, WIDTH - 10.0, y);
-            svg.words("g-tick", 4, y + 4, LABELS.get(decade));
+            double y = toY(MIN_MILLIS * Math.pow(10, decade));
+            svg.drawLine("g-grid", LEFT_MARGIN, y, WIDTH - 10.0, y);
+            svg.drawText("g-tick", 4, y + 4, AXIS_LABELS.get(decade));
         }
-        for (TimeAxis.Mark mark : axis.marks()) {
-            if (axis.x(mark.at()) > LEFT) {
-                svg.line("g-grid", axis.x(mark.at()), TOP, axis.x(mark.at()), BOTTOM);
-                svg.words("g-tick", axis.x(mark.at()) + 2, HEIGHT - 6.0, mark.label());
+        for (TimeAxis.Tick mark : axis.ticks()) {
+            if (axis.toX(mark.at()) > LEFT_MARGIN) {
+                svg.drawLine("g-grid", axis.toX(mark.at()), TOP_MARGIN, axis.toX(mark.at()), BOTTOM);
+                svg.drawText("g-tick", axis.toX(mark.at()) + 2, HEIGHT - 6.0, mark.label());
             }
         }
-        svg.lines("g-median", points.stream().mapToDouble(this::x).toArray(), heights(Point::median));
-        svg.lines("g-p99", points.stream().mapToDouble(this::x).toArray(), heights(Point::p99));
+        svg.drawPolyline("g-median", points.stream().mapToDouble(this::toX).toArray(), yCoordinates(Point::median));
+        svg.drawPolyline("g-p99", points.stream().mapToDouble(this::toX).toArray(), yCoordinates(Point::p99));
         points.stream()
                 .filter(Point::failures)
-                .forEach(point -> svg.rect("g-failures", x(point) - 1, BOTTOM + 2.0, 3, 8));
-        return svg.close("svg").toString();
+                .forEach(point -> svg.drawRect("g-failures", toX(point) - 1, BOTTOM + 2.0, 3, 8));
+        return svg.endTag("svg").toString();
     }
 
-    private double[] heights(ToDoubleFunction<Point> millis) {
+    private double[] yCoordinates(ToDoubleFunction<Point> millis) {
         return points.stream()
-                .mapToDouble(point -> y(millis.applyAsDouble(point)))
+                .mapToDouble(point -> toY(millis.applyAsDouble(point)))
                 .toArray();
     }
 
-    private double x(Point point) {
-        return axis.x(point.at());
+    private double toX(Point point) {
+        return axis.toX(point.at());
     }
 
-    private static double y(double millis) {
-        double decades = Math.log10(Math.max(LEAST, millis) / LEAST);
-        return BOTTOM - (BOTTOM - TOP) * Math.min(1, decades / DECADES);
+    private static double toY(double millis) {
+        double decades = Math.log10(Math.max(MIN_MILLIS, millis) / MIN_MILLIS);
+        return BOTTOM - (BOTTOM - TOP_MARGIN) * Math.min(1, decades / DECADES);
     }
 }

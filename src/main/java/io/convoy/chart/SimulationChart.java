@@ -46,22 +46,22 @@ public final class SimulationChart {
                 new GanttView(span, ZoneOffset.UTC, wave -> true, cluster -> "#" + cluster),
                 outcome.roster().members().stream()
                         .collect(Collectors.toMap(Member::cluster, member -> listSegments(rehearsal, member))));
-        String title = "From " + TimeWords.day(outcome.begin(), ZoneOffset.UTC) + " to "
-                + TimeWords.day(outcome.end(), ZoneOffset.UTC);
-        int height = LEGEND_HEIGHT + chart.height();
+        String title = "From " + ChartTimeFormatter.formatDate(outcome.begin(), ZoneOffset.UTC) + " to "
+                + ChartTimeFormatter.formatDate(outcome.end(), ZoneOffset.UTC);
+        int height = LEGEND_HEIGHT + chart.computeHeight();
 
-        Svg header = new Svg().open("svg").with("xmlns", "http://www.w3.org/2000/svg");
-        header.with("viewBox", "0 0 " + GanttChart.WIDTH + " " + height).in();
-        header.open("style").in().say(STYLE).close("style");
-        header.rect("g-paper", 0, 0, GanttChart.WIDTH, height);
-        header.words("g-wave", 4, 18, title);
+        SvgWriter header = new SvgWriter().startTag("svg").attribute("xmlns", "http://www.w3.org/2000/svg");
+        header.attribute("viewBox", "0 0 " + GanttChart.WIDTH + " " + height).endStartTag();
+        header.startTag("style").endStartTag().writeText(STYLE).endTag("style");
+        header.drawRect("g-paper", 0, 0, GanttChart.WIDTH, height);
+        header.drawText("g-wave", 4, 18, title);
         int x = 390;
         for (String activity : LEGEND) {
-            header.rect(toStyle(activity), x, 9, 10, 10);
-            header.words("g-legend", x + 14.0, 18, activity);
+            header.drawRect(toStyle(activity), x, 9, 10, 10);
+            header.drawText("g-legend", x + 14.0, 18, activity);
             x += 34 + activity.length() * 6;
         }
-        header.open("g").with("transform", "translate(0 " + LEGEND_HEIGHT + ")").in();
+        header.startTag("g").attribute("transform", "translate(0 " + LEGEND_HEIGHT + ")").endStartTag();
         return header + chart.render(title) + "</g></svg>\n";
     }
 

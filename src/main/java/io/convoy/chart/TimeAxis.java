@@ -18,12 +18,12 @@ import java.util.function.UnaryOperator;
 /** Maps a time range to x coordinates, and places ticks as densely as their labels allow, from hours to years. */
 final class TimeAxis {
 
-    private static final int CLOSEST = 44;
+    private static final int MIN_TICK_SPACING = 44;
 
     /**
      * A tick interval, with the formats of the tick labels and of the heading above the first tick of each larger unit.
      */
-    private enum Scale {
+    private enum TickScale {
         HOUR(Duration.ofHours(1), "HH:mm", "EEEE d MMMM uuuu"),
         THREE_HOURS(Duration.ofHours(3), "HH:mm", "EEE d MMM"),
         SIX_HOURS(Duration.ofHours(6), "HH:mm", "EEE d MMM"),
@@ -33,14 +33,14 @@ final class TimeAxis {
         QUARTER(Duration.ofDays(91), "MMM", "uuuu"),
         YEAR(Duration.ofDays(365), "uuuu", "uuuu");
 
-        private final Duration length;
-        private final DateTimeFormatter label;
-        private final DateTimeFormatter above;
+        private final Duration interval;
+        private final DateTimeFormatter labelFormat;
+        private final DateTimeFormatter headingFormat;
 
-        Scale(Duration length, String label, String above) {
-            this.length = length;
-            this.label = DateTimeFormatter.ofPattern(label, Locale.ENGLISH);
-            this.above = DateTimeFormatter.ofPattern(above, Locale.ENGLISH);
+        TickScale(Duration length, String label, String heading) {
+            this.interval = length;
+            this.labelFormat = DateTimeFormatter.ofPattern(label, Locale.ENGLISH);
+            this.headingFormat = DateTimeFormatter.ofPattern(heading, Locale.ENGLISH);
         }
 
         ZonedDateTime first(ZonedDateTime from) {
@@ -58,8 +58,8 @@ final class TimeAxis {
         UnaryOperator<ZonedDateTime> next() {
             return switch (this) {
                 case HOUR -> at -> at.plusHours(1);
-                case THREE_HOURS -> at -> onTheClock(at, 3);
-                case SIX_HOURS -> at -> onTheClock(at, 6);
+                case THREE_HOURS -> at -> nextMultipleOfHours(at, 3);
+                case SIX_HOURS -> at -> nextMultipleOfHours(at, 6);
                 case DAY -> at -> at.plusDays(1);
                 case WEEK -> at -> at.plusWeeks(1);
                 case MONTH -> at -> at.plusMonths(1);
@@ -72,7 +72,7 @@ final class TimeAxis {
          * Returns the next local time whose hour is a multiple of {@code hours}. This also works on days with 23 or 25
          * hours.
          */
-        private static ZonedDateTime onTheClock(ZonedDateTime at, int hours) {
+        private static ZonedDateTime nextMultipleOfHours(ZonedDateTime at, int hours) {
             int next = at.getHour() / hours * hours + hours;
             return next < 24 ? at.withHour(next) : at.plusDays(1).withHour(0);
         }
@@ -83,7 +83,7 @@ final class TimeAxis {
      *
      * @param heading the larger unit that starts at this tick, such as a month; empty if none starts
      */
-    public record Mark(Instant at, String label, String above) {}
+    public record Tick(Instant at, String label, String heading) {}
 
     private final Span span;
     private final ZoneId zone;
@@ -98,36 +98,36 @@ final class TimeAxis {
     }
 
     /** Returns the x coordinate of an instant, clamped to the edges of the axis. */
-    public double x(Instant instant) {
-        double part = (double) (instant.getEpochSecond() - span.from().getEpochSecond()) / seconds();
-        return left + width * Math.max(0, Math.min(1, part));
+    public double toX(Instant instant) {
+        double fraction = (double) (instant.getEpochSecond() - span.from().getEpochSecond()) / spanSeconds();
+        return left + width * Math.max(0, Math.min(1, fraction));
     }
 
-    public boolean shows(Instant from, Instant to) {
+    public boolean overlaps(Instant from, Instant to) {
         return from.isBefore(span.to()) && to.isAfter(span.from());
     }
 
-    private double seconds() {
+    private double spanSeconds() {
         return Math.max(1, Duration.between(span.from(), span.to()).toSeconds());
     }
 
-    public List<Mark> marks() {
-        Scale scale = Arrays.stream(Scale.values())
-                .filter(one -> width * one.length.toSeconds() / seconds() >= CLOSEST)
+    public List<Tick> ticks() {
+        TickScale scale = Arrays.stream(TickScale.values())
+                .filter(candidate -> width * candidate.interval.toSeconds() / spanSeconds() >= MIN_TICK_SPACING)
                 .findFirst()
-                .orElse(Scale.YEAR);
+                .orElse(TickScale.YEAR);
         UnaryOperator<ZonedDateTime> next = scale.next();
-        List<Mark> marks = new ArrayList<>();
-        String before = "";
+        List<Tick> ticks = new ArrayList<>();
+        String previousHeading = "";
         for (ZonedDateTime at = scale.first(span.from().atZone(zone));
                 at.toInstant().isBefore(span.to());
                 at = next.apply(at)) {
             if (next.apply(at).toInstant().isAfter(span.from())) {
-                String above = scale.above.format(at);
-                marks.add(new Mark(at.toInstant(), scale.label.format(at), above.equals(before) ? "" : above));
-                before = above;
+                String heading = scale.headingFormat.format(at);
+                ticks.add(new Tick(at.toInstant(), scale.labelFormat.format(at), heading.equals(previousHeading) ? "" : heading));
+                previousHeading = heading;
             }
         }
-        return marks;
+        return ticks;
     }
 }

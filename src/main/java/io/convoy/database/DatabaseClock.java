@@ -27,29 +27,29 @@ public class DatabaseClock extends Clock {
     /**
      * The longest round trip that yields a precise sample. A slower sample is used only if the previous one is too old.
      */
-    private static final Duration QUICK_ANSWER = Duration.ofMillis(20);
+    private static final Duration MAX_PRECISE_ROUND_TRIP = Duration.ofMillis(20);
 
-    private static final Duration GOOD_FOR = Duration.ofSeconds(10);
+    private static final Duration MAX_SAMPLE_AGE = Duration.ofSeconds(10);
 
     /** The database's time at the moment when {@link System#nanoTime()} was {@code nanos}. */
-    private record Reading(Instant shown, long nanos) {
+    private record TimeSample(Instant databaseTime, long nanos) {
 
         Instant now() {
-            return shown.plusNanos(System.nanoTime() - nanos);
+            return databaseTime.plusNanos(System.nanoTime() - nanos);
         }
     }
 
-    private final AtomicReference<@Nullable Reading> last = new AtomicReference<>();
-    private final DataSource database;
+    private final AtomicReference<@Nullable TimeSample> lastSample = new AtomicReference<>();
+    private final DataSource dataSource;
 
-    DatabaseClock(DataSource database) {
-        this.database = database;
+    DatabaseClock(DataSource dataSource) {
+        this.dataSource = dataSource;
     }
 
     @Override
     public Instant instant() {
-        Reading reading = last.get();
-        return (reading == null ? firstReading() : reading).now();
+        TimeSample sample = lastSample.get();
+        return (sample == null ? takeFirstSample() : sample).now();
     }
 
     /**
@@ -58,32 +58,32 @@ public class DatabaseClock extends Clock {
      * @param databaseTime the returned timestamp
      * @param requestNanos {@link System#nanoTime()} when the query was sent
      */
-    public void compare(Instant shown, long asked) {
-        long answered = System.nanoTime();
-        Reading reading = new Reading(shown, asked + (answered - asked) / 2);
-        last.updateAndGet(before -> isBetter(before, answered - asked, answered) ? reading : before);
+    public void synchronize(Instant databaseTime, long requestNanos) {
+        long responseNanos = System.nanoTime();
+        TimeSample sample = new TimeSample(databaseTime, requestNanos + (responseNanos - requestNanos) / 2);
+        lastSample.updateAndGet(previous -> shouldReplaceSample(previous, responseNanos - requestNanos, responseNanos) ? sample : previous);
     }
 
     /** Returns how far the local clock is ahead of the database's clock. The result is negative if it is behind. */
-    public Duration machineAhead() {
+    public Duration localClockOffset() {
         return Duration.between(instant(), Clock.systemUTC().instant());
     }
 
-    private static boolean isBetter(@Nullable Reading before, long took, long answered) {
-        return before == null || took <= QUICK_ANSWER.toNanos() || answered - before.nanos() > GOOD_FOR.toNanos();
+    private static boolean shouldReplaceSample(@Nullable TimeSample previous, long roundTripNanos, long responseNanos) {
+        return previous == null || roundTripNanos <= MAX_PRECISE_ROUND_TRIP.toNanos() || responseNanos - previous.nanos() > MAX_SAMPLE_AGE.toNanos();
     }
 
-    private Reading firstReading() {
-        long asked = System.nanoTime();
-        try (Connection connection = database.getConnection();
-                PreparedStatement question = connection.prepareStatement("select clock_timestamp()");
-                ResultSet answer = question.executeQuery()) {
-            answer.next();
-            compare(answer.getObject(1, OffsetDateTime.class).toInstant(), asked);
+    private TimeSample takeFirstSample() {
+        long requestNanos = System.nanoTime();
+        try (Connection connection = dataSource.getConnection();
+                PreparedStatement statement = connection.prepareStatement("select clock_timestamp()");
+                ResultSet resultSet = statement.executeQuery()) {
+            resultSet.next();
+            synchronize(resultSet.getObject(1, OffsetDateTime.class).toInstant(), requestNanos);
         } catch (SQLException e) {
             throw new IllegalStateException("The database does not tell the time", e);
         }
-        return java.util.Objects.requireNonNull(last.get());
+        return java.util.Objects.requireNonNull(lastSample.get());
     }
 
     @Override

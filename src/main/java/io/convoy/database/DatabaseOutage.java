@@ -12,29 +12,29 @@ import java.util.Optional;
  * @param writtenAt when a write first succeeded after the last failure, if any did
  * @param reason the database's error message
  */
-record DatabaseOutage(Instant since, Instant lostAt, Instant toldAt, Optional<Instant> writtenAt, String reason) {
+record DatabaseOutage(Instant since, Instant lastFailureAt, Instant lastReportedAt, Optional<Instant> writtenAt, String reason) {
 
-    static final Duration SOONEST = Duration.ofSeconds(1);
+    static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration LATEST = Duration.ofSeconds(15);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(15);
 
     static DatabaseOutage begin(Instant now, String reason) {
         return new DatabaseOutage(now, now, now, Optional.empty(), reason);
     }
 
-    DatabaseOutage goesOn(Instant now, String why) {
-        return new DatabaseOutage(since, now, toldAt, Optional.empty(), why);
+    DatabaseOutage withFailure(Instant now, String newReason) {
+        return new DatabaseOutage(since, now, lastReportedAt, Optional.empty(), newReason);
     }
 
-    DatabaseOutage told(Instant now) {
-        return new DatabaseOutage(since, lostAt, now, writtenAt, reason);
+    DatabaseOutage withReportedAt(Instant now) {
+        return new DatabaseOutage(since, lastFailureAt, now, writtenAt, reason);
     }
 
-    DatabaseOutage relieved(Instant now) {
-        return new DatabaseOutage(since, lostAt, toldAt, writtenAt.or(() -> Optional.of(now)), reason);
+    DatabaseOutage withSuccessfulWrite(Instant now) {
+        return new DatabaseOutage(since, lastFailureAt, lastReportedAt, writtenAt.or(() -> Optional.of(now)), reason);
     }
 
-    Duration lasted(Instant now) {
+    Duration durationAt(Instant now) {
         return Duration.between(since, now);
     }
 
@@ -42,9 +42,9 @@ record DatabaseOutage(Instant since, Instant lostAt, Instant toldAt, Optional<In
      * Returns the delay before the next retry: a quarter of the outage's duration, within the minimum and maximum. A
      * short outage thus causes little delay, and a long one does not resend unrecorded webhooks every second for hours.
      */
-    Duration lookAgainAfter(Instant now) {
-        Duration quarter = lasted(now).dividedBy(4);
-        return quarter.compareTo(SOONEST) < 0 ? SOONEST : quarter.compareTo(LATEST) > 0 ? LATEST : quarter;
+    Duration retryDelay(Instant now) {
+        Duration quarter = durationAt(now).dividedBy(4);
+        return quarter.compareTo(MIN_RETRY_DELAY) < 0 ? MIN_RETRY_DELAY : quarter.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : quarter;
     }
 
     /**
@@ -52,8 +52,8 @@ record DatabaseOutage(Instant since, Instant lostAt, Instant toldAt, Optional<In
      * nothing has failed for a minute.
      */
     boolean isOver(Instant now) {
-        Duration quiet = Duration.between(lostAt, now);
-        Duration enough = writtenAt.isPresent() ? lookAgainAfter(now).plus(SOONEST) : LATEST.multipliedBy(4);
-        return quiet.compareTo(enough) > 0;
+        Duration sinceLastFailure = Duration.between(lastFailureAt, now);
+        Duration requiredQuietPeriod = writtenAt.isPresent() ? retryDelay(now).plus(MIN_RETRY_DELAY) : MAX_RETRY_DELAY.multipliedBy(4);
+        return sinceLastFailure.compareTo(requiredQuietPeriod) > 0;
     }
 }

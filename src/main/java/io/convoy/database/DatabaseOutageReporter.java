@@ -18,61 +18,61 @@ public class DatabaseOutageReporter {
 
     private static final Logger LOG = Logger.getLogger(DatabaseOutageReporter.class);
 
-    private static final Duration TOLD_AGAIN_AFTER = Duration.ofMinutes(1);
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
     private final Clock clock;
-    private @Nullable DatabaseOutage standstill;
+    private @Nullable DatabaseOutage outage;
 
     DatabaseOutageReporter(Clock clock) {
         this.clock = clock;
     }
 
     /** Records that a write to the database has failed. */
-    public synchronized void lost(@Observes DatabaseTrouble trouble) {
+    public synchronized void recordFailure(@Observes DatabaseFailure failure) {
         Instant now = clock.instant();
-        if (standstill == null) {
-            standstill = DatabaseOutage.begin(now, trouble.reason());
-            tell();
+        if (outage == null) {
+            outage = DatabaseOutage.begin(now, failure.reason());
+            logOutage();
         } else {
-            standstill = standstill.goesOn(now, trouble.reason());
-            if (Duration.between(standstill.toldAt(), now).compareTo(TOLD_AGAIN_AFTER) >= 0) {
-                standstill = standstill.told(now);
-                tell();
+            outage = outage.withFailure(now, failure.reason());
+            if (Duration.between(outage.lastReportedAt(), now).compareTo(LOG_INTERVAL) >= 0) {
+                outage = outage.withReportedAt(now);
+                logOutage();
             }
         }
     }
 
     /** Records that a write to the database has succeeded. */
-    public synchronized void written() {
-        if (standstill != null) {
-            standstill = standstill.relieved(clock.instant());
+    public synchronized void recordSuccessfulWrite() {
+        if (outage != null) {
+            outage = outage.withSuccessfulWrite(clock.instant());
         }
     }
 
     /** Ends the outage if the database has recovered. This method is called periodically. */
-    public synchronized void review() {
+    public synchronized void clearIfRecovered() {
         Instant now = clock.instant();
-        if (standstill != null && standstill.isOver(now)) {
+        if (outage != null && outage.isOver(now)) {
             LOG.infof(
                     "The database works again after %d s; runs continue",
-                    standstill.lasted(now).toSeconds());
-            standstill = null;
+                    outage.durationAt(now).toSeconds());
+            outage = null;
         }
     }
 
-    synchronized Optional<DatabaseOutage> standstill() {
-        return Optional.ofNullable(standstill);
+    synchronized Optional<DatabaseOutage> currentOutage() {
+        return Optional.ofNullable(outage);
     }
 
     /** Returns the delay before a poll that failed because of the database is retried. */
-    public synchronized Duration lookAgainAfter() {
-        return standstill == null ? DatabaseOutage.SOONEST : standstill.lookAgainAfter(clock.instant());
+    public synchronized Duration retryDelay() {
+        return outage == null ? DatabaseOutage.MIN_RETRY_DELAY : outage.retryDelay(clock.instant());
     }
 
-    private void tell() {
+    private void logOutage() {
         LOG.warnf(
                 "All runs are paused because the database does not work: %s. They continue automatically when it works"
                         + " again",
-                java.util.Objects.requireNonNull(standstill).reason());
+                java.util.Objects.requireNonNull(outage).reason());
     }
 }

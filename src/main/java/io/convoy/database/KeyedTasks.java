@@ -27,92 +27,92 @@ public final class KeyedTasks<K> {
 
     private static final Logger LOG = Logger.getLogger(KeyedTasks.class);
 
-    private static final Duration TOLD_AGAIN_AFTER = Duration.ofMinutes(1);
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
-    private final String work;
-    private final Executor threads;
-    private final Consumer<DatabaseTrouble> troubles;
-    private final Map<K, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
-    private final Map<K, Long> toldAt = new ConcurrentHashMap<>();
+    private final String description;
+    private final Executor executor;
+    private final Consumer<DatabaseFailure> databaseFailureListener;
+    private final Map<K, CompletableFuture<Void>> runningTasks = new ConcurrentHashMap<>();
+    private final Map<K, Long> lastLoggedNanos = new ConcurrentHashMap<>();
 
     /**
      * Creates a group of tasks of one kind.
      *
      * @param description names the task in log messages, where the key is appended to it
      */
-    public KeyedTasks(String work, Executor threads, Consumer<DatabaseTrouble> troubles) {
-        this.work = work;
-        this.threads = threads;
-        this.troubles = troubles;
+    public KeyedTasks(String description, Executor executor, Consumer<DatabaseFailure> databaseFailureListener) {
+        this.description = description;
+        this.executor = executor;
+        this.databaseFailureListener = databaseFailureListener;
     }
 
     /** Starts the task asynchronously, unless a task is already running for the key. */
-    public void begin(K key, Runnable task) {
-        CompletableFuture<Void> unused = join(key, task);
+    public void submitIfIdle(K key, Runnable task) {
+        CompletableFuture<Void> unused = submitOrJoin(key, task);
     }
 
     /**
      * Like {@link #submitIfIdle}, but returns a future that completes when the key's running task ends, whether it is
      * this task or an earlier one, and whether or not it succeeds.
      */
-    public CompletableFuture<Void> join(K key, Runnable task) {
-        CompletableFuture<Void> end = new CompletableFuture<>();
-        return start(key, task, end).orElse(end);
+    public CompletableFuture<Void> submitOrJoin(K key, Runnable task) {
+        CompletableFuture<Void> completion = new CompletableFuture<>();
+        return tryStart(key, task, completion).orElse(completion);
     }
 
     /** Always runs the task. If another task is running for the key, this one starts when that one has ended. */
-    public CompletableFuture<Void> follow(K key, Runnable task) {
-        CompletableFuture<Void> end = new CompletableFuture<>();
-        return start(key, task, end)
-                .map(present -> present.thenCompose(over -> follow(key, task)))
-                .orElse(end);
+    public CompletableFuture<Void> submitAfterCurrent(K key, Runnable task) {
+        CompletableFuture<Void> completion = new CompletableFuture<>();
+        return tryStart(key, task, completion)
+                .map(runningTask -> runningTask.thenCompose(ignored -> submitAfterCurrent(key, task)))
+                .orElse(completion);
     }
 
     /**
      * Starts the task and returns empty if the key is idle. Otherwise it starts nothing and returns the running task's
      * future.
      */
-    private Optional<CompletableFuture<Void>> start(K key, Runnable task, CompletableFuture<Void> end) {
-        CompletableFuture<Void> present = underWay.putIfAbsent(key, end);
-        if (present != null) {
-            return Optional.of(present);
+    private Optional<CompletableFuture<Void>> tryStart(K key, Runnable task, CompletableFuture<Void> completion) {
+        CompletableFuture<Void> runningTask = runningTasks.putIfAbsent(key, completion);
+        if (runningTask != null) {
+            return Optional.of(runningTask);
         }
         try {
-            threads.execute(() -> perform(key, task, end));
+            executor.execute(() -> runTask(key, task, completion));
         } catch (RejectedExecutionException e) {
-            over(key, end);
+            markFinished(key, completion);
         }
         return Optional.empty();
     }
 
     /** Returns a live view of the keys that have a running task. */
-    public Set<K> underWay() {
-        return underWay.keySet();
+    public Set<K> runningKeys() {
+        return runningTasks.keySet();
     }
 
-    private void perform(K key, Runnable task, CompletableFuture<Void> end) {
+    private void runTask(K key, Runnable task, CompletableFuture<Void> completion) {
         try {
             task.run();
-            toldAt.remove(key);
+            lastLoggedNanos.remove(key);
         } catch (RuntimeException e) {
-            DatabaseTrouble.in(e).ifPresentOrElse(troubles, () -> tell(key, e));
+            DatabaseFailure.findIn(e).ifPresentOrElse(databaseFailureListener, () -> logFailure(key, e));
         } finally {
-            over(key, end);
+            markFinished(key, completion);
         }
     }
 
-    private void over(K key, CompletableFuture<Void> end) {
-        underWay.remove(key);
-        end.complete(null);
+    private void markFinished(K key, CompletableFuture<Void> completion) {
+        runningTasks.remove(key);
+        completion.complete(null);
     }
 
-    private void tell(K key, RuntimeException e) {
+    private void logFailure(K key, RuntimeException e) {
         long now = System.nanoTime();
-        Long before = toldAt.get(key);
-        boolean isTime = before == null || now - before >= TOLD_AGAIN_AFTER.toNanos();
-        if (isTime) {
-            toldAt.put(key, now);
+        Long previousNanos = lastLoggedNanos.get(key);
+        boolean shouldWarn = previousNanos == null || now - previousNanos >= LOG_INTERVAL.toNanos();
+        if (shouldWarn) {
+            lastLoggedNanos.put(key, now);
         }
-        LOG.logf(isTime ? Level.WARN : Level.DEBUG, e, "%s %s failed; Convoy tries again", work, key);
+        LOG.logf(shouldWarn ? Level.WARN : Level.DEBUG, e, "%s %s failed; Convoy tries again", description, key);
     }
 }

@@ -19,7 +19,7 @@ public final class RestoreMarker {
             statement.execute("create table unconfirmed_restore (backup_time text not null)");
         }
         try (PreparedStatement insert =
-                Parameters.prepare(connection, "insert into unconfirmed_restore values (?)", backupTime)) {
+                PreparedStatements.prepare(connection, "insert into unconfirmed_restore values (?)", backupTime)) {
             insert.executeUpdate();
         }
     }

@@ -1,6 +1,6 @@
 package io.convoy.evidence;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.evidence.Evidence.Word;
 import io.convoy.execution.notes.Leftover;
 import io.convoy.plan.form.MarkedText;
@@ -43,7 +43,7 @@ public final class EvidencePage {
         }
 
         public String time(Instant instant) {
-            return DurationWords.moment(instant);
+            return DurationText.formatInstant(instant);
         }
 
         public String timeIfAny(Optional<Instant> instant) {
@@ -51,7 +51,7 @@ public final class EvidencePage {
         }
 
         public String duration(Duration duration) {
-            return DurationWords.of(duration);
+            return DurationText.format(duration);
         }
     }
 

@@ -91,7 +91,7 @@ public class EvidenceReports {
     private void record(EvidenceDocument document, Actor by) {
         Evidence evidence = document.evidence();
         String subject = "evidence:" + evidence.run();
-        if (audit.list(0, 1, Optional.of(subject)).isEmpty()) {
+        if (audit.listEntries(0, 1, Optional.of(subject)).isEmpty()) {
             audit.record(
                     by,
                     RECORDED,
@@ -107,14 +107,14 @@ public class EvidenceReports {
         List<Word> words = new ArrayList<>();
         long after = 0;
         List<AuditEntry> page =
-                audit.list(after, MOST_DECISIONS, Optional.of(run.cluster().value()));
+                audit.listEntries(after, MOST_DECISIONS, Optional.of(run.cluster().value()));
         while (!page.isEmpty()) {
             page.stream()
                     .filter(entry -> DECISIONS.contains(entry.act().act()))
                     .flatMap(entry -> word(entry, run).stream())
                     .forEach(words::add);
             after = page.get(page.size() - 1).sequence();
-            page = audit.list(after, MOST_DECISIONS, Optional.of(run.cluster().value()));
+            page = audit.listEntries(after, MOST_DECISIONS, Optional.of(run.cluster().value()));
         }
         return words;
     }

@@ -10,7 +10,7 @@ import jdk.net.ExtendedSocketOptions;
  * Opens plain TCP connections directly to an address. Equal instances share RMI's connections and its per-machine
  * thread.
  */
-record DirectSockets(String address, Duration limit) implements ForeignSockets {
+record DirectSockets(String address, Duration connectTimeout) implements HostSockets {
 
     private static final int KEEP_ALIVE_SECONDS = 60;
 
@@ -18,7 +18,7 @@ record DirectSockets(String address, Duration limit) implements ForeignSockets {
     public Socket open(int port) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress(address, port), Math.toIntExact(limit.toMillis()));
+            socket.connect(new InetSocketAddress(address, port), Math.toIntExact(connectTimeout.toMillis()));
             if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
                 // Some networks drop connections that have been idle for a few minutes.
                 socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);

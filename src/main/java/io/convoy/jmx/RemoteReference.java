@@ -22,13 +22,13 @@ import java.rmi.server.RemoteRef;
 record RemoteReference(String address, int port, ObjID id) {
 
     /** The format byte of a serialized reference whose host and port are followed by a socket factory. */
-    private static final byte WITH_SOCKETS = 1;
+    private static final byte FORMAT_WITH_SOCKET_FACTORY = 1;
 
     /**
      * Adapts the sockets to RMI, which shares connections only between equal factories. That keeps apart two clusters
      * that use the same addresses.
      */
-    private record Sockets(String address, ForeignSockets sockets) implements RMIClientSocketFactory {
+    private record ClientSocketFactory(String address, HostSockets sockets) implements RMIClientSocketFactory {
         @Override
         public Socket createSocket(String host, int port) throws IOException {
             return sockets.open(port);
@@ -36,18 +36,18 @@ record RemoteReference(String address, int port, ObjID id) {
     }
 
     /** Takes the place of the socket factory, which is not serializable, in the serialized reference. */
-    private static final class Placeholder implements Serializable {
+    private static final class SocketFactoryPlaceholder implements Serializable {
         private static final long serialVersionUID = 1;
     }
 
     /** Builds the RMI reference by which a stub reaches the object through the given sockets. */
-    RemoteRef through(ForeignSockets sockets) throws IOException {
-        RMIClientSocketFactory own = new Sockets(address, sockets);
+    RemoteRef toRemoteRef(HostSockets sockets) throws IOException {
+        RMIClientSocketFactory socketFactory = new ClientSocketFactory(address, sockets);
         // The JDK's public API accepts a custom socket factory only for registry references. Such a reference can then
         // be overwritten with any other through readExternal.
-        RemoteRef reference = ((RemoteObject) LocateRegistry.getRegistry(address, port, own)).getRef();
-        try (ObjectInputStream form = new Form(own)) {
-            reference.readExternal(form);
+        RemoteRef reference = ((RemoteObject) LocateRegistry.getRegistry(address, port, socketFactory)).getRef();
+        try (ObjectInputStream in = new ReferenceInputStream(socketFactory)) {
+            reference.readExternal(in);
             return reference;
         } catch (ClassNotFoundException e) {
             throw new IOException(e);
@@ -55,33 +55,33 @@ record RemoteReference(String address, int port, ObjID id) {
     }
 
     /** Serializes this reference as the Javadoc of {@link RemoteObject} specifies for {@code UnicastRef2}. */
-    private byte[] written() throws IOException {
+    private byte[] serialize() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream form = new ObjectOutputStream(bytes)) {
-            form.writeByte(WITH_SOCKETS);
-            form.writeUTF(address);
-            form.writeInt(port);
-            form.writeObject(new Placeholder());
-            id.write(form);
-            form.writeBoolean(false);
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+            out.writeByte(FORMAT_WITH_SOCKET_FACTORY);
+            out.writeUTF(address);
+            out.writeInt(port);
+            out.writeObject(new SocketFactoryPlaceholder());
+            id.write(out);
+            out.writeBoolean(false);
         }
         return bytes.toByteArray();
     }
 
-    private final class Form extends ObjectInputStream {
+    private final class ReferenceInputStream extends ObjectInputStream {
 
         private final RMIClientSocketFactory sockets;
 
-        Form(RMIClientSocketFactory sockets) throws IOException {
-            super(new ByteArrayInputStream(written()));
+        ReferenceInputStream(RMIClientSocketFactory sockets) throws IOException {
+            super(new ByteArrayInputStream(serialize()));
             this.sockets = sockets;
             setObjectInputFilter(info -> ObjectInputFilter.Status.ALLOWED);
             enableResolveObject(true);
         }
 
         @Override
-        protected Object resolveObject(Object read) {
-            return read instanceof Placeholder ? sockets : read;
+        protected Object resolveObject(Object object) {
+            return object instanceof SocketFactoryPlaceholder ? sockets : object;
         }
     }
 }

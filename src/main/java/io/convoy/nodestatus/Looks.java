@@ -1,7 +1,7 @@
 package io.convoy.nodestatus;
 
 import io.convoy.base.ClusterName;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.convoy.inventory.model.Cluster;
 import io.quarkus.arc.All;
@@ -25,24 +25,24 @@ class Looks {
     private final ClusterStatuses statuses;
     private final KeyedTasks<ClusterName> tasks;
 
-    Looks(@All List<StatusProbe> probes, ClusterStatuses statuses, BackgroundWork background) {
+    Looks(@All List<StatusProbe> probes, ClusterStatuses statuses, KeyedTasksFactory background) {
         this.probes = probes;
         this.statuses = statuses;
-        this.tasks = background.tasks("Checking the nodes of cluster");
+        this.tasks = background.create("Checking the nodes of cluster");
     }
 
     int underway() {
-        return tasks.underWay().size();
+        return tasks.runningKeys().size();
     }
 
     /** Starts a probe of the cluster or joins the running one. The future completes when the result is stored. */
     CompletableFuture<Void> at(Cluster cluster) {
-        return tasks.join(cluster.name(), () -> look(cluster));
+        return tasks.submitOrJoin(cluster.name(), () -> look(cluster));
     }
 
     /** Starts a probe of the cluster unless one is running, without waiting for it. */
     void begin(Cluster cluster) {
-        tasks.begin(cluster.name(), () -> look(cluster));
+        tasks.submitIfIdle(cluster.name(), () -> look(cluster));
     }
 
     private void look(Cluster cluster) {

@@ -13,7 +13,7 @@ import io.convoy.PostgresForTests;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.tokens.NewToken;
-import io.convoy.identity.tokens.Tokens;
+import io.convoy.identity.tokens.TokenService;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.FakePlanner;
 import io.convoy.wave.admission.MissingPeople;
@@ -37,11 +37,11 @@ class GuardedApiTest {
 
     private static final Actor ANN = new Actor("ann");
 
-    private final Tokens tokens;
+    private final TokenService tokens;
     private final FakePlanner planner;
     private final MissingPeople people;
 
-    GuardedApiTest(Tokens tokens, FakePlanner planner, MissingPeople people) {
+    GuardedApiTest(TokenService tokens, FakePlanner planner, MissingPeople people) {
         this.tokens = tokens;
         this.planner = planner;
         this.people = people;
@@ -80,7 +80,7 @@ class GuardedApiTest {
 
     @Test
     void aGateThatNobodyMayAnswerIsNamedBeforeTheClusterStarts() {
-        tokens.all().forEach(token -> tokens.revoke(token.id(), ANN));
+        tokens.listAll().forEach(token -> tokens.revoke(token.id(), ANN));
         planner.sees(new Fact("nodes", "3", Fact.Weight.BINDING));
         ClusterName cluster = new ClusterName("gated-" + System.nanoTime());
         RequestSpecification reviewer = with(token("administrator"));
@@ -101,7 +101,7 @@ class GuardedApiTest {
                 .statusCode(200);
         assertThat(people.of(cluster)).isEmpty();
 
-        tokens.all().forEach(token -> tokens.revoke(token.id(), ANN));
+        tokens.listAll().forEach(token -> tokens.revoke(token.id(), ANN));
 
         assertThat(people.of(cluster))
                 .hasValueSatisfying(said -> assertThat(said).contains("Nobody can answer its step 010-ask"));

@@ -43,9 +43,9 @@ class AuditLogTest {
 
         assertThat(second.sequence()).isEqualTo(first.sequence() + 1);
         assertThat(second.previous()).isEqualTo(first.hash());
-        assertThat(log.list(0, 10, Optional.of("cluster:follow"))).containsExactly(first, second);
+        assertThat(log.listEntries(0, 10, Optional.of("cluster:follow"))).containsExactly(first, second);
         assertThat(first.act().details()).isEqualTo("{\"a\":\"ü\",\"b\":2}");
-        assertThat(log.verify().whole()).isTrue();
+        assertThat(log.verifyChain().isIntact()).isTrue();
     }
 
     @Test
@@ -56,7 +56,7 @@ class AuditLogTest {
 
     @Test
     void whatIsRolledBackLeavesNoEntry() {
-        long before = log.verify().entries();
+        long before = log.verifyChain().entryCount();
 
         assertThatThrownBy(() -> QuarkusTransaction.requiringNew().run(() -> {
                     log.record(ANN, "test.done", "cluster:gone", Map.of());
@@ -64,25 +64,25 @@ class AuditLogTest {
                 }))
                 .hasMessageContaining("on purpose");
 
-        assertThat(log.list(0, 10, Optional.of("cluster:gone"))).isEmpty();
-        assertThat(log.verify())
-                .matches(AuditProof::whole)
-                .extracting(AuditProof::entries)
+        assertThat(log.listEntries(0, 10, Optional.of("cluster:gone"))).isEmpty();
+        assertThat(log.verifyChain())
+                .matches(AuditVerification::isIntact)
+                .extracting(AuditVerification::entryCount)
                 .isEqualTo(before);
     }
 
     @Test
     void manyWritersMakeOneChain() throws InterruptedException {
-        long before = log.verify().entries();
+        long before = log.verifyChain().entryCount();
         ExecutorService writers = Executors.newFixedThreadPool(8);
 
         IntStream.range(0, 80).forEach(i -> writers.execute(() -> record("cluster:many", Map.of("writer", i))));
         writers.shutdown();
         assertThat(writers.awaitTermination(5, TimeUnit.MINUTES)).isTrue();
 
-        AuditProof proof = log.verify();
-        assertThat(proof.broken()).isEmpty();
-        assertThat(proof.entries()).isEqualTo(before + 80);
+        AuditVerification proof = log.verifyChain();
+        assertThat(proof.violation()).isEmpty();
+        assertThat(proof.entryCount()).isEqualTo(before + 80);
     }
 
     @Test
@@ -105,13 +105,13 @@ class AuditLogTest {
         record("cluster:altered", Map.of());
 
         unguarded("update audit_entry set details = '{}' where sequence = " + entry.sequence());
-        AuditProof proof = log.verify();
+        AuditVerification proof = log.verifyChain();
         unguarded("update audit_entry set details = '" + entry.act().details() + "' where sequence = "
                 + entry.sequence());
 
-        assertThat(proof.entries()).isEqualTo(entry.sequence() - 1);
-        assertThat(proof.broken().orElseThrow()).startsWith("entry " + entry.sequence() + " was altered");
-        assertThat(log.verify().whole()).isTrue();
+        assertThat(proof.entryCount()).isEqualTo(entry.sequence() - 1);
+        assertThat(proof.violation().orElseThrow()).startsWith("entry " + entry.sequence() + " was altered");
+        assertThat(log.verifyChain().isIntact()).isTrue();
     }
 
     @Test
@@ -121,16 +121,16 @@ class AuditLogTest {
         unguarded(
                 "create table cut as select * from audit_entry where sequence = " + last.sequence(),
                 "delete from audit_entry where sequence = " + last.sequence());
-        AuditProof proof = log.verify();
+        AuditVerification proof = log.verifyChain();
         unguarded("insert into audit_entry select * from cut", "drop table cut");
 
-        assertThat(proof.broken().orElseThrow()).contains("entry " + last.sequence() + " is missing");
-        assertThat(log.verify().whole()).isTrue();
+        assertThat(proof.violation().orElseThrow()).contains("entry " + last.sequence() + " is missing");
+        assertThat(log.verifyChain().isIntact()).isTrue();
     }
 
     private AuditEntry record(String subject, Map<String, ?> details) {
         QuarkusTransaction.requiringNew().run(() -> log.record(ANN, "test.done", subject, details));
-        List<AuditEntry> entries = log.list(0, AuditLog.MOST_LISTED, Optional.of(subject));
+        List<AuditEntry> entries = log.listEntries(0, AuditLog.MAX_PAGE_SIZE, Optional.of(subject));
         return entries.get(entries.size() - 1);
     }
 

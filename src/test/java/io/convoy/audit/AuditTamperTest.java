@@ -28,11 +28,11 @@ class AuditTamperTest {
     private static final Actor ANN = new Actor("ann");
 
     private final AuditLog log;
-    private final AuditCheckpoints checkpoints;
+    private final AuditCheckpointWriter checkpoints;
     private final DataSource database;
     private AuditCheckpoint checkpoint;
 
-    AuditTamperTest(AuditLog log, AuditCheckpoints checkpoints, DataSource database) {
+    AuditTamperTest(AuditLog log, AuditCheckpointWriter checkpoints, DataSource database) {
         this.log = log;
         this.checkpoints = checkpoints;
         this.database = database;
@@ -44,7 +44,7 @@ class AuditTamperTest {
             QuarkusTransaction.requiringNew()
                     .run(() -> log.record(ANN, "wave.started", "wave:pilot", Map.of("by", "ann")));
         }
-        checkpoint = checkpoints.now();
+        checkpoint = checkpoints.signCurrentHead();
         execute(
                 "alter table audit_entry disable trigger user",
                 "alter table audit_head disable trigger user",
@@ -63,7 +63,7 @@ class AuditTamperTest {
                 "drop table kept_head",
                 "alter table audit_entry enable trigger user",
                 "alter table audit_head enable trigger user");
-        assertThat(log.verify(List.of(checkpoint)).broken()).isEmpty();
+        assertThat(log.verifyChain(List.of(checkpoint)).violation()).isEmpty();
     }
 
     @Test
@@ -74,33 +74,33 @@ class AuditTamperTest {
                 "update audit_head set sequence = " + last + ", hash = (select hash from audit_entry where sequence = "
                         + last + ")");
 
-        assertThat(log.verify().whole()).as("nothing in the database shows it").isTrue();
-        assertThat(log.verify(List.of(checkpoint)).broken().orElseThrow()).contains("cut off");
+        assertThat(log.verifyChain().isIntact()).as("nothing in the database shows it").isTrue();
+        assertThat(log.verifyChain(List.of(checkpoint)).violation().orElseThrow()).contains("cut off");
     }
 
     @Test
     void lastEntriesThatWereRewrittenAreFoundByTheHead() throws SQLException {
         rewriteFrom(checkpoint.sequence());
 
-        assertThat(log.verify().broken().orElseThrow()).contains("is not the entry that the log's recorded end names");
+        assertThat(log.verifyChain().violation().orElseThrow()).contains("is not the entry that the log's recorded end names");
     }
 
     @Test
     void aChainThatWasHashedAnewFromItsMiddleIsFoundByACheckpoint() throws SQLException {
-        AuditChain end = rewriteFrom(checkpoint.sequence() - 3);
+        AuditChainHead end = rewriteFrom(checkpoint.sequence() - 3);
         execute("update audit_head set hash = '" + end.hash().value() + "'");
 
-        assertThat(log.verify().whole()).isTrue();
-        assertThat(log.verify(List.of(checkpoint)).broken().orElseThrow()).contains("they were rewritten later");
+        assertThat(log.verifyChain().isIntact()).isTrue();
+        assertThat(log.verifyChain(List.of(checkpoint)).violation().orElseThrow()).contains("they were rewritten later");
     }
 
     @Test
     void anEntryBehindTheHeadIsFound() throws SQLException {
-        AuditEntry forged = log.head()
-                .next(log.list(0, 1, java.util.Optional.empty()).get(0).act());
+        AuditEntry forged = log.readHead()
+                .createNextEntry(log.listEntries(0, 1, java.util.Optional.empty()).get(0).act());
         insert(forged);
 
-        assertThat(log.verify().broken().orElseThrow()).contains("was added after the log's recorded end");
+        assertThat(log.verifyChain().violation().orElseThrow()).contains("was added after the log's recorded end");
     }
 
     @Test
@@ -110,9 +110,9 @@ class AuditTamperTest {
         assertThat(AuditCheckpoint.parse(line)).isEqualTo(checkpoint);
         for (String altered : List.of(
                 line.replaceFirst(" \\d+ ", " 1 "),
-                line.replace(checkpoint.at().toString(), "2020-01-01T00:00:00Z"),
+                line.replace(checkpoint.signedAt().toString(), "2020-01-01T00:00:00Z"),
                 line.substring(0, line.length() - 8),
-                line.replace(checkpoint.key(), checkpoint.signature()),
+                line.replace(checkpoint.publicKey(), checkpoint.signature()),
                 "")) {
             assertThatThrownBy(() -> AuditCheckpoint.parse(altered))
                     .as(altered)
@@ -121,16 +121,16 @@ class AuditTamperTest {
     }
 
     /** Another name in each entry from there on, and all hashes right. */
-    private AuditChain rewriteFrom(long sequence) throws SQLException {
-        List<AuditEntry> old = log.list(sequence - 2, AuditLog.MOST_LISTED, java.util.Optional.empty());
-        AuditChain chain = new AuditChain(old.get(0).sequence(), old.get(0).hash());
+    private AuditChainHead rewriteFrom(long sequence) throws SQLException {
+        List<AuditEntry> old = log.listEntries(sequence - 2, AuditLog.MAX_PAGE_SIZE, java.util.Optional.empty());
+        AuditChainHead chain = new AuditChainHead(old.get(0).sequence(), old.get(0).hash());
         List<AuditEntry> forged = new ArrayList<>();
         for (AuditEntry entry : old.subList(1, old.size())) {
-            AuditAct act = entry.act();
+            AuditAction act = entry.act();
             AuditEntry other =
-                    chain.next(new AuditAct(act.at(), new Actor("eve"), act.act(), act.subject(), act.details()));
+                    chain.createNextEntry(new AuditAction(act.at(), new Actor("eve"), act.act(), act.subject(), act.details()));
             forged.add(other);
-            chain = chain.after(other);
+            chain = chain.advanceTo(other);
         }
         execute("delete from audit_entry where sequence >= " + sequence);
         for (AuditEntry entry : forged) {

@@ -25,14 +25,14 @@ class DurationWordsTest {
         "P2D, PT48H"
     })
     void whatPeopleWriteIsRead(String text, Duration meant) {
-        assertThat(DurationWords.parse(text)).isEqualTo(meant);
+        assertThat(DurationText.parse(text)).isEqualTo(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "30", "soon", "5m and more", "5 mins", "1e9s", "-5s"})
     void whatIsNoDurationIsRefusedWithTheFormThatIsMeant(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> DurationWords.parse(text))
+                .isThrownBy(() -> DurationText.parse(text))
                 .withMessageEndingWith("write it as in 90s, 5m, 2h or PT90S");
     }
 
@@ -40,13 +40,13 @@ class DurationWordsTest {
     void whatIsWrittenCanBeReadAgain() {
         Duration length = Duration.ofHours(27);
 
-        assertThat(DurationWords.of(length)).isEqualTo("1 d 3 h");
-        assertThat(DurationWords.parse(DurationWords.of(length))).isEqualTo(length);
+        assertThat(DurationText.format(length)).isEqualTo("1 d 3 h");
+        assertThat(DurationText.parse(DurationText.format(length))).isEqualTo(length);
     }
 
     @Test
     void aMomentIsWrittenToTheSecondAndWithItsZone() {
-        assertThat(DurationWords.moment(Instant.parse("2026-12-17T12:19:45.717780963Z")))
+        assertThat(DurationText.formatInstant(Instant.parse("2026-12-17T12:19:45.717780963Z")))
                 .isEqualTo("2026-12-17 12:19:45Z");
     }
 }

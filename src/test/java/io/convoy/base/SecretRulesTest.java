@@ -22,23 +22,23 @@ class SecretRulesTest {
 
     @Test
     void onlyNamesThatAreForClustersAreRead() {
-        SecretReference.Rules rules =
-                new SecretReference.Rules(List.of("*_CQL", "SHARED"), List.of(), List.of(), List.of());
+        SecretReference.SecretAccessRules rules =
+                new SecretReference.SecretAccessRules(List.of("*_CQL", "SHARED"), List.of(), List.of(), List.of());
 
-        assertThat(rules.allow(new SecretReference("env:ORDERS_CQL"))).isTrue();
-        assertThat(rules.allow(new SecretReference("env:SHARED"))).isTrue();
+        assertThat(rules.isReferenceAllowed(new SecretReference("env:ORDERS_CQL"))).isTrue();
+        assertThat(rules.isReferenceAllowed(new SecretReference("env:SHARED"))).isTrue();
         for (String other : new String[] {"AWS_SECRET_ACCESS_KEY", "ORDERS_CQL_OLD", "SHARED2", "PATH"}) {
-            assertThat(rules.allow(new SecretReference("env:" + other))).isFalse();
+            assertThat(rules.isReferenceAllowed(new SecretReference("env:" + other))).isFalse();
         }
     }
 
     @Test
     void aPatternNeverCoversConvoysOwnVariables() {
-        assertThat(new SecretReference.Rules(List.of("*"), List.of(), List.of(), List.of())
-                        .allow(new SecretReference("env:CONVOY_CASSANDRA_PASSWORD")))
+        assertThat(new SecretReference.SecretAccessRules(List.of("*"), List.of(), List.of(), List.of())
+                        .isReferenceAllowed(new SecretReference("env:CONVOY_CASSANDRA_PASSWORD")))
                 .isFalse();
-        assertThat(new SecretReference.Rules(List.of("CONVOY_SHARED_CQL"), List.of(), List.of(), List.of())
-                        .allow(new SecretReference("env:CONVOY_SHARED_CQL")))
+        assertThat(new SecretReference.SecretAccessRules(List.of("CONVOY_SHARED_CQL"), List.of(), List.of(), List.of())
+                        .isReferenceAllowed(new SecretReference("env:CONVOY_SHARED_CQL")))
                 .isTrue();
     }
 
@@ -49,12 +49,12 @@ class SecretRulesTest {
         Path tokens = Files.writeString(secrets.resolve("tokens"), "token");
         Path outside = Files.writeString(directory.resolve("shadow"), "root:hash");
         Path link = Files.createSymbolicLink(secrets.resolve("link"), outside);
-        SecretReference.Rules rules =
-                new SecretReference.Rules(List.of(), List.of(secrets), List.of(tokens), List.of());
+        SecretReference.SecretAccessRules rules =
+                new SecretReference.SecretAccessRules(List.of(), List.of(secrets), List.of(tokens), List.of());
 
-        assertThat(rules.allow(new SecretReference("file:" + allowed))).isTrue();
+        assertThat(rules.isReferenceAllowed(new SecretReference("file:" + allowed))).isTrue();
         for (Path other : List.of(outside, link, tokens, secrets, secrets.resolve("../shadow"), Path.of("/dev/zero"))) {
-            assertThat(rules.allow(new SecretReference("file:" + other)))
+            assertThat(rules.isReferenceAllowed(new SecretReference("file:" + other)))
                     .as(other.toString())
                     .isFalse();
         }
@@ -76,13 +76,13 @@ class SecretRulesTest {
         "fleet/%61, false"
     })
     void onlyListedKubernetesSecretsAreRead(String place, boolean isAllowed) {
-        SecretReference.Rules rules = new SecretReference.Rules(
+        SecretReference.SecretAccessRules rules = new SecretReference.SecretAccessRules(
                 List.of("*"),
                 List.of(Path.of("/")),
                 List.of(),
                 List.of("orders/cql", "fleet/*", "fleet/convoy-hook", "*", "*/*"));
 
-        assertThat(rules.allow(new SecretReference("kubernetes:" + place))).isEqualTo(isAllowed);
+        assertThat(rules.isReferenceAllowed(new SecretReference("kubernetes:" + place))).isEqualTo(isAllowed);
     }
 
     @Test

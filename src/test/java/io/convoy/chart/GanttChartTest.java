@@ -68,7 +68,7 @@ class GanttChartTest {
     void aWaveThatIsNotOpenIsOneLine() {
         Timeline timeline = timeline("first", bar("moving", Progress.MOVING, -2, 10));
 
-        String svg = GanttChart.of(
+        String svg = GanttChart.render(
                 timeline,
                 new GanttView(new Span(NOW, NOW.plusSeconds(9_000)), ZoneOffset.UTC, name -> false, name -> name));
 
@@ -87,9 +87,9 @@ class GanttChartTest {
     void marksAreAsCloseAsTheirLabelsAllow(String length, String label, String above) {
         TimeAxis axis = new TimeAxis(span(length), ZoneId.of("Europe/Berlin"), 200, 980);
 
-        assertThat(axis.marks()).hasSizeBetween(5, 30).anySatisfy(mark -> assertThat(mark.label())
+        assertThat(axis.ticks()).hasSizeBetween(5, 30).anySatisfy(mark -> assertThat(mark.label())
                 .isEqualTo(label));
-        assertThat(axis.marks()).extracting(TimeAxis.Mark::above).contains(above);
+        assertThat(axis.ticks()).extracting(TimeAxis.Tick::heading).contains(above);
     }
 
     private static Span span(String length) {
@@ -98,7 +98,7 @@ class GanttChartTest {
 
     private static String chart(Timeline timeline, Duration around) {
         Span span = new Span(NOW.minus(around), NOW.plus(around));
-        return GanttChart.of(timeline, new GanttView(span, ZoneOffset.UTC, name -> true, name -> "/ui/" + name));
+        return GanttChart.render(timeline, new GanttView(span, ZoneOffset.UTC, name -> true, name -> "/ui/" + name));
     }
 
     private static Timeline timeline(String wave, Bar... bars) {

@@ -22,7 +22,7 @@ class LatencyChartTest {
                 .mapToObj(minute -> new Point(NOON.plusSeconds(60L * minute), 1, 10 + minute, minute == 30))
                 .toList();
 
-        String svg = LatencyChart.of(points, ZoneOffset.UTC);
+        String svg = LatencyChart.render(points, ZoneOffset.UTC);
 
         assertThat(svg).contains("13:00", "10 ms").containsOnlyOnce("g-failures");
         // The median is a level line at 1 ms, a decade of six above the bottom.
@@ -32,7 +32,7 @@ class LatencyChartTest {
 
     @Test
     void onePointAndTimesBeyondEveryScaleAreDrawnToo() {
-        assertThat(LatencyChart.of(List.of(new Point(NOON, 0, 1e9, true)), ZoneOffset.UTC))
+        assertThat(LatencyChart.render(List.of(new Point(NOON, 0, 1e9, true)), ZoneOffset.UTC))
                 .contains("class=\"g-p99\" d=\"M56 12\"");
     }
 }

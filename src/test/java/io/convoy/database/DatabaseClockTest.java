@@ -19,19 +19,19 @@ class DatabaseClockTest {
     void theDatabaseIsBelievedAndNotTheMachine() {
         Instant inAnHour = Instant.now().plus(HOUR);
 
-        clock.compare(inAnHour, System.nanoTime());
+        clock.synchronize(inAnHour, System.nanoTime());
 
         assertThat(clock.instant()).isCloseTo(inAnHour, within(5, ChronoUnit.SECONDS));
-        assertThat(clock.machineAhead())
+        assertThat(clock.localClockOffset())
                 .isBetween(HOUR.negated().minusSeconds(5), HOUR.negated().plusSeconds(5));
     }
 
     @Test
     void aSlowAnswerDoesNotReplaceAQuickOne() {
         Instant quick = Instant.now();
-        clock.compare(quick, System.nanoTime());
+        clock.synchronize(quick, System.nanoTime());
 
-        clock.compare(
+        clock.synchronize(
                 quick.plus(HOUR), System.nanoTime() - Duration.ofSeconds(1).toNanos());
 
         assertThat(clock.instant()).isCloseTo(quick, within(5, ChronoUnit.SECONDS));

@@ -10,16 +10,16 @@ import org.junit.jupiter.api.Test;
 
 class DatabaseOutageReporterTest {
 
-    private static final DatabaseTrouble FULL =
-            new DatabaseTrouble(new SQLException("could not extend file: No space left on device", "53100"));
+    private static final DatabaseFailure FULL =
+            new DatabaseFailure(new SQLException("could not extend file: No space left on device", "53100"));
 
     private final ShiftedClock clock = new ShiftedClock();
     private final DatabaseOutageReporter lost = new DatabaseOutageReporter(clock);
-    private final RunsHealth health = new RunsHealth(lost);
+    private final DatabaseWriteHealthCheck health = new DatabaseWriteHealthCheck(lost);
 
     @Test
     void whileNothingCanBeWrittenItIsNotReadyAndSaysWhy() {
-        lost.lost(FULL);
+        lost.recordFailure(FULL);
 
         assertThat(health.call().getStatus()).isEqualTo(Status.DOWN);
         assertThat(health.call().getData().orElseThrow())
@@ -28,29 +28,29 @@ class DatabaseOutageReporterTest {
 
     @Test
     void itIsReadyAgainSoonAfterSomethingWasWritten() {
-        lost.lost(FULL);
-        lost.written();
-        lost.review();
-        assertThat(lost.standstill()).isPresent();
+        lost.recordFailure(FULL);
+        lost.recordSuccessfulWrite();
+        lost.clearIfRecovered();
+        assertThat(lost.currentOutage()).isPresent();
 
         clock.forward(Duration.ofSeconds(3));
-        lost.review();
+        lost.clearIfRecovered();
 
         assertThat(health.call().getStatus()).isEqualTo(Status.UP);
-        assertThat(lost.lookAgainAfter()).isEqualTo(DatabaseOutage.SOONEST);
+        assertThat(lost.retryDelay()).isEqualTo(DatabaseOutage.MIN_RETRY_DELAY);
     }
 
     @Test
     void itIsToldAgainEveryMinute() {
-        lost.lost(FULL);
-        var first = lost.standstill().orElseThrow().toldAt();
+        lost.recordFailure(FULL);
+        var first = lost.currentOutage().orElseThrow().lastReportedAt();
         clock.forward(Duration.ofSeconds(59));
-        lost.lost(FULL);
-        assertThat(lost.standstill().orElseThrow().toldAt()).isEqualTo(first);
+        lost.recordFailure(FULL);
+        assertThat(lost.currentOutage().orElseThrow().lastReportedAt()).isEqualTo(first);
 
         clock.forward(Duration.ofSeconds(2));
-        lost.lost(FULL);
+        lost.recordFailure(FULL);
 
-        assertThat(lost.standstill().orElseThrow().toldAt()).isAfter(first);
+        assertThat(lost.currentOutage().orElseThrow().lastReportedAt()).isAfter(first);
     }
 }

@@ -14,17 +14,17 @@ class DatabaseOutageTest {
 
     @Test
     void theLongerItLastsTheSeldomerLooksAreTaken() {
-        assertThat(standstill.lookAgainAfter(BEGIN)).hasSeconds(1);
-        assertThat(standstill.lookAgainAfter(BEGIN.plusSeconds(20))).hasSeconds(5);
-        assertThat(standstill.lookAgainAfter(BEGIN.plus(Duration.ofHours(3)))).hasSeconds(15);
+        assertThat(standstill.retryDelay(BEGIN)).hasSeconds(1);
+        assertThat(standstill.retryDelay(BEGIN.plusSeconds(20))).hasSeconds(5);
+        assertThat(standstill.retryDelay(BEGIN.plus(Duration.ofHours(3)))).hasSeconds(15);
     }
 
     @Test
     void itIsOverWhenSomethingWasWrittenAndNothingIsLostAnyMore() {
-        DatabaseOutage relieved = standstill.relieved(BEGIN.plusSeconds(1));
+        DatabaseOutage relieved = standstill.withSuccessfulWrite(BEGIN.plusSeconds(1));
 
         assertThat(relieved.isOver(BEGIN.plusSeconds(1))).isFalse();
-        assertThat(relieved.goesOn(BEGIN.plusSeconds(2), "no room").isOver(BEGIN.plusSeconds(5)))
+        assertThat(relieved.withFailure(BEGIN.plusSeconds(2), "no room").isOver(BEGIN.plusSeconds(5)))
                 .isFalse();
         assertThat(relieved.isOver(BEGIN.plusSeconds(3))).isTrue();
     }
@@ -32,7 +32,7 @@ class DatabaseOutageTest {
     @Test
     void itLastsWhileNothingIsWritten() {
         assertThat(standstill.isOver(BEGIN.plusSeconds(50))).isFalse();
-        assertThat(standstill.goesOn(BEGIN.plusSeconds(50), "no room").isOver(BEGIN.plusSeconds(100)))
+        assertThat(standstill.withFailure(BEGIN.plusSeconds(50), "no room").isOver(BEGIN.plusSeconds(100)))
                 .isFalse();
     }
 

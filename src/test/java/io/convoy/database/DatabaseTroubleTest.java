@@ -16,20 +16,20 @@ class DatabaseTroubleTest {
     void whatTheServerCannotDoIsItsTrouble(String state) {
         SQLException failure = new SQLException("It cannot", state);
 
-        assertThat(DatabaseTrouble.in(new IllegalStateException(new PersistenceException(failure))))
-                .contains(new DatabaseTrouble(failure));
+        assertThat(DatabaseFailure.findIn(new IllegalStateException(new PersistenceException(failure))))
+                .contains(new DatabaseFailure(failure));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"22001", "23505", "42P01"})
     void whatItIsAskedWronglyIsNot(String state) {
-        assertThat(DatabaseTrouble.in(new PersistenceException(new SQLException("Wrong", state))))
+        assertThat(DatabaseFailure.findIn(new PersistenceException(new SQLException("Wrong", state))))
                 .isEmpty();
     }
 
     @Test
     void aPoolThatHasNoConnectionIsTroubleToo() {
-        assertThat(DatabaseTrouble.in(new SQLException("Acquisition timeout"))).isPresent();
+        assertThat(DatabaseFailure.findIn(new SQLException("Acquisition timeout"))).isPresent();
     }
 
     @Test
@@ -38,12 +38,12 @@ class DatabaseTroubleTest {
         SQLException failure = new SQLException("It went away", "08006");
         rollback.addSuppressed(new IllegalStateException(failure));
 
-        assertThat(DatabaseTrouble.in(rollback)).contains(new DatabaseTrouble(failure));
+        assertThat(DatabaseFailure.findIn(rollback)).contains(new DatabaseFailure(failure));
     }
 
     @Test
     void whatHasNothingToDoWithTheDatabaseIsNot() {
-        assertThat(DatabaseTrouble.in(new IllegalStateException("The node is down", new RuntimeException())))
+        assertThat(DatabaseFailure.findIn(new IllegalStateException("The node is down", new RuntimeException())))
                 .isEmpty();
     }
 
@@ -51,6 +51,6 @@ class DatabaseTroubleTest {
     void itIsToldInOneLine() {
         SQLException failure = new SQLException("could not extend file\n  Hint: Check free disk space.", "53100");
 
-        assertThat(new DatabaseTrouble(failure).reason()).isEqualTo("could not extend file");
+        assertThat(new DatabaseFailure(failure).reason()).isEqualTo("could not extend file");
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class KeyedTasksTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<DatabaseTrouble> troubles = new ArrayList<>();
+    private final List<DatabaseFailure> troubles = new ArrayList<>();
     private final KeyedTasks<String> tasks = new KeyedTasks<>("Looking at", threads, troubles::add);
     private final CountDownLatch letGo = new CountDownLatch(1);
 
@@ -29,41 +29,41 @@ class KeyedTasksTest {
 
     @Test
     void oneThatHangsAndOneThatFailsKeepNoOtherWaiting() throws Exception {
-        CompletableFuture<Void> hangs = tasks.join("orders", this::hang);
-        ended(tasks.join("ads", () -> {
+        CompletableFuture<Void> hangs = tasks.submitOrJoin("orders", this::hang);
+        ended(tasks.submitOrJoin("ads", () -> {
             throw new IllegalStateException("on purpose");
         }));
         List<String> done = new ArrayList<>();
 
-        ended(tasks.join("ads", () -> done.add("ads")));
-        ended(tasks.join("blog", () -> done.add("blog")));
+        ended(tasks.submitOrJoin("ads", () -> done.add("ads")));
+        ended(tasks.submitOrJoin("blog", () -> done.add("blog")));
 
         assertThat(done).containsExactly("ads", "blog");
         assertThat(hangs).isNotDone();
-        assertThat(tasks.underWay()).containsExactly("orders");
+        assertThat(tasks.runningKeys()).containsExactly("orders");
     }
 
     @Test
     void aKeyIsWorkedOnOnceAtATimeAndWhoeverComesMeanwhileWaitsForTheSameEnd() throws Exception {
-        CompletableFuture<Void> first = tasks.join("orders", this::hang);
+        CompletableFuture<Void> first = tasks.submitOrJoin("orders", this::hang);
         List<String> done = new ArrayList<>();
 
-        CompletableFuture<Void> second = tasks.join("orders", () -> done.add("twice"));
+        CompletableFuture<Void> second = tasks.submitOrJoin("orders", () -> done.add("twice"));
         letGo.countDown();
         ended(second);
 
         assertThat(first).isDone();
         assertThat(done).isEmpty();
-        ended(tasks.join("orders", () -> done.add("again")));
+        ended(tasks.submitOrJoin("orders", () -> done.add("again")));
         assertThat(done).containsExactly("again");
     }
 
     @Test
     void whatMustNotBeLeftOutFollowsWhatIsUnderWay() throws Exception {
-        CompletableFuture<Void> first = tasks.join("orders", this::hang);
+        CompletableFuture<Void> first = tasks.submitOrJoin("orders", this::hang);
         List<String> done = new ArrayList<>();
 
-        CompletableFuture<Void> second = tasks.follow("orders", () -> done.add("second"));
+        CompletableFuture<Void> second = tasks.submitAfterCurrent("orders", () -> done.add("second"));
         assertThat(second).isNotDone();
         letGo.countDown();
         ended(second);
@@ -74,11 +74,11 @@ class KeyedTasksTest {
 
     @Test
     void whatTheDatabaseCouldNotDoIsToldAsItsTrouble() throws Exception {
-        ended(tasks.join("orders", () -> {
+        ended(tasks.submitOrJoin("orders", () -> {
             throw new IllegalStateException("Cannot be kept", new SQLException("No space left on device", "53100"));
         }));
 
-        assertThat(troubles).extracting(DatabaseTrouble::reason).containsExactly("No space left on device");
+        assertThat(troubles).extracting(DatabaseFailure::reason).containsExactly("No space left on device");
     }
 
     @Test
@@ -90,8 +90,8 @@ class KeyedTasksTest {
                 },
                 troubles::add);
 
-        assertThat(full.join("orders", this::hang)).isDone();
-        assertThat(full.underWay()).isEmpty();
+        assertThat(full.submitOrJoin("orders", this::hang)).isDone();
+        assertThat(full.runningKeys()).isEmpty();
     }
 
     private void hang() {

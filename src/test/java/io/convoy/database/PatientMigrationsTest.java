@@ -26,7 +26,7 @@ class PatientMigrationsTest {
         }
 
         FluentConfiguration patient = slow(database);
-        new PatientMigrations().customize(patient);
+        new FlywayTimeoutCustomizer().customize(patient);
         assertThat(patient.load().migrate().migrationsExecuted).isEqualTo(1);
     }
 

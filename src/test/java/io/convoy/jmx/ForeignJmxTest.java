@@ -187,7 +187,7 @@ class ForeignJmxTest {
 
     @Test
     void nobodyCanForgetTheFilter() {
-        assertThatThrownBy(() -> ForeignJmx.connect(JmxServer.HOST, server.port(), Optional.empty()))
+        assertThatThrownBy(() -> UntrustedJmx.connect(JmxServer.HOST, server.port(), Optional.empty()))
                 .isInstanceOf(IllegalStateException.class);
     }
 
@@ -200,8 +200,8 @@ class ForeignJmxTest {
     }
 
     private <T> T ask(Question<T> question) throws IOException, JMException {
-        return ForeignJmx.read(() -> {
-            try (JMXConnector connector = ForeignJmx.connect(JmxServer.HOST, server.port(), Optional.empty())) {
+        return UntrustedJmx.callFiltered(() -> {
+            try (JMXConnector connector = UntrustedJmx.connect(JmxServer.HOST, server.port(), Optional.empty())) {
                 return question.ask(connector.getMBeanServerConnection());
             }
         });

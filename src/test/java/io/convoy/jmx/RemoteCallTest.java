@@ -31,11 +31,11 @@ class RemoteCallTest {
         }
         byte[] answer = answer(bomb);
 
-        RemoteCall call = new RemoteCall("10.0.0.7", port -> new Answering(answer));
+        JrmpClient call = new JrmpClient("10.0.0.7", port -> new Answering(answer));
         ObjID registry = new ObjID(ObjID.REGISTRY_ID);
 
         assertThat(answer).hasSizeLessThan(2_000);
-        assertThatThrownBy(() -> call.ask(7199, registry, RemoteCall.Method.LOOKUP, "jmxrmi"))
+        assertThatThrownBy(() -> call.callForReference(7199, registry, JrmpClient.Method.LOOKUP, "jmxrmi"))
                 .isInstanceOf(IOException.class)
                 .message()
                 .hasSizeLessThan(200);

@@ -11,7 +11,7 @@ import io.convoy.ProgramCalls;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.ClusterName;
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.triggers.RunTriggers;
 import io.convoy.history.rules.HistoryCheck;
@@ -182,7 +182,7 @@ class HoldRaceTest {
         try {
             work.run();
         } catch (RuntimeException e) {
-            if (DatabaseTrouble.in(e).isPresent()) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
                 failures.add(e);
             }
         }
@@ -190,10 +190,10 @@ class HoldRaceTest {
 
     private List<String> violations() {
         HistoryCheck check = new HistoryCheck();
-        List<AuditEntry> page = audit.list(begin, AuditLog.MOST_LISTED, Optional.empty());
+        List<AuditEntry> page = audit.listEntries(begin, AuditLog.MAX_PAGE_SIZE, Optional.empty());
         while (!page.isEmpty()) {
             page.forEach(check::add);
-            page = audit.list(page.get(page.size() - 1).sequence(), AuditLog.MOST_LISTED, Optional.empty());
+            page = audit.listEntries(page.get(page.size() - 1).sequence(), AuditLog.MAX_PAGE_SIZE, Optional.empty());
         }
         List<String> told = new ArrayList<>();
         check.report(clock.instant()).violations().forEach(violation -> told.add(violation.toString()));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.runs.RunDetail;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Patience;
 import io.convoy.cli.output.Narrator;
@@ -88,7 +88,7 @@ public final class Demo {
         narrator.say("Convoy moves these clusters " + (order.together() ? "at the same time" : "in turn")
                 + ", while clients use them" + (order.rollback() ? ", then rolls everything back" : "") + ":");
         clusters.forEach(cluster -> narrator.say("  %-9s %s".formatted(cluster.name(), cluster.story())));
-        narrator.say("Expect about " + DurationWords.of(ON_QUIET_CORES)
+        narrator.say("Expect about " + DurationText.format(ON_QUIET_CORES)
                 + " on two quiet cores, two or three times that on busy ones. Ctrl-C ends everything.");
     }
 
@@ -175,6 +175,6 @@ public final class Demo {
     }
 
     private String taken() {
-        return DurationWords.of(Duration.ofNanos(System.nanoTime() - began));
+        return DurationText.format(Duration.ofNanos(System.nanoTime() - began));
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.cli.demo;
 
 import io.convoy.api.runs.RunDetail;
 import io.convoy.api.runs.StepView;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cli.output.Table;
 import io.convoy.cli.output.Terminal;
 import java.time.Duration;
@@ -28,7 +28,7 @@ record DemoReport(RunDetail run, DemoUsers.Verdict verdict, String state, List<S
         double seconds =
                 phases().values().stream().mapToDouble(Double::doubleValue).sum();
         return cluster() + ": " + run.summary().state() + ", its " + run.steps().size() + " steps took "
-                + DurationWords.of(Duration.ofSeconds(Math.round(seconds)));
+                + DurationText.format(Duration.ofSeconds(Math.round(seconds)));
     }
 
     List<String> faults() {

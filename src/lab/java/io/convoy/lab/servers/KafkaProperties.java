@@ -74,7 +74,7 @@ final class KafkaProperties {
         return Provisioning.SECRET_REFERENCE
                 .matcher(value)
                 .replaceAll(match -> Matcher.quoteReplacement(new SecretReference(match.group(1))
-                        .find(System.getenv()::get)
+                        .findSecret(System.getenv()::get)
                         .orElseThrow(() -> new LabException("The lab cannot resolve " + match.group()))));
     }
 }

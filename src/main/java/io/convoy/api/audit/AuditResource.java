@@ -4,10 +4,10 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.audit.AuditCheckpoint;
-import io.convoy.audit.AuditCheckpoints;
+import io.convoy.audit.AuditCheckpointWriter;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.AuditThread;
+import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import jakarta.ws.rs.BeanParam;
@@ -32,11 +32,11 @@ class AuditResource {
     private static final int MOST_FOLLOWED = 500;
 
     private final AuditLog audit;
-    private final AuditThread thread;
-    private final AuditCheckpoints checkpoints;
+    private final AuditConsequenceFinder thread;
+    private final AuditCheckpointWriter checkpoints;
     private final HistoryProof history;
 
-    AuditResource(AuditLog audit, AuditThread thread, AuditCheckpoints checkpoints, HistoryProof history) {
+    AuditResource(AuditLog audit, AuditConsequenceFinder thread, AuditCheckpointWriter checkpoints, HistoryProof history) {
         this.audit = audit;
         this.thread = thread;
         this.checkpoints = checkpoints;
@@ -56,7 +56,7 @@ class AuditResource {
         long seen = last == null
                 ? paging.after().map(AuditResource::sequence).orElse(0L)
                 : Math.max(0, audit.lastSequence() - Paging.of(last, null).limit());
-        return page(audit.list(seen, paging.limit(), Optional.ofNullable(subject)), paging.limit());
+        return page(audit.listEntries(seen, paging.limit(), Optional.ofNullable(subject)), paging.limit());
     }
 
     @GET
@@ -73,7 +73,7 @@ class AuditResource {
             @QueryParam("after") @Nullable String after) {
         Paging paging = Paging.of(limit, after);
         long before = paging.after().map(AuditResource::sequence).orElse(Long.MAX_VALUE);
-        return page(audit.search(search.query(), before, paging.limit()), paging.limit());
+        return page(audit.searchEntries(search.query(), before, paging.limit()), paging.limit());
     }
 
     @GET
@@ -83,7 +83,7 @@ class AuditResource {
             summary = "What followed from one entry: from an approval the run and its end, from a wave's start its"
                     + " clusters")
     public Page<AuditEntryBody> consequences(@PathParam("sequence") String sequence) {
-        List<AuditEntryBody> entries = thread.from(sequence(sequence), MOST_FOLLOWED).stream()
+        List<AuditEntryBody> entries = thread.findConsequences(sequence(sequence), MOST_FOLLOWED).stream()
                 .map(AuditEntryBody::of)
                 .toList();
         if (entries.isEmpty()) {
@@ -111,7 +111,7 @@ class AuditResource {
     @Path("/verification")
     @Operation(summary = "Check that the audit log was not changed, and that no run ever broke a rule of its program")
     public AuditVerificationBody verify() {
-        return AuditVerificationBody.of(audit.verify(), history.report());
+        return AuditVerificationBody.of(audit.verifyChain(), history.report());
     }
 
     @POST
@@ -122,7 +122,7 @@ class AuditResource {
         if (known == null || known.checkpoints() == null || known.checkpoints().isEmpty()) {
             throw Refusal.invalidAt("/checkpoints", "Send the lines of a file with checkpoints");
         }
-        return AuditVerificationBody.of(audit.verify(read(known.checkpoints())), history.report());
+        return AuditVerificationBody.of(audit.verifyChain(read(known.checkpoints())), history.report());
     }
 
     private static List<AuditCheckpoint> read(List<String> lines) {
@@ -141,6 +141,6 @@ class AuditResource {
             summary = "A signed checkpoint of the log's last entry. Keep it where database administrators cannot change"
                     + " it")
     public String checkpoint() {
-        return checkpoints.now() + "\n";
+        return checkpoints.signCurrentHead() + "\n";
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.audit;
 
-import io.convoy.audit.AuditProof;
+import io.convoy.audit.AuditVerification;
 import io.convoy.history.rules.HistoryReport;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 public record AuditVerificationBody(
         boolean intact, long entries, String head, @Nullable String reason, HistoryBody history) {
 
-    static AuditVerificationBody of(AuditProof proof, HistoryReport report) {
+    static AuditVerificationBody of(AuditVerification proof, HistoryReport report) {
         return new AuditVerificationBody(
-                proof.whole(),
-                proof.entries(),
+                proof.isIntact(),
+                proof.entryCount(),
                 proof.head().value(),
-                proof.broken().orElse(null),
+                proof.violation().orElse(null),
                 HistoryBody.of(report));
     }
 }

@@ -60,7 +60,7 @@ class EventsResource {
     }
 
     private List<AuditEntry> news(AtomicLong last) {
-        List<AuditEntry> entries = audit.list(last.get(), AT_ONCE, Optional.empty());
+        List<AuditEntry> entries = audit.listEntries(last.get(), AT_ONCE, Optional.empty());
         if (!entries.isEmpty()) {
             last.set(entries.get(entries.size() - 1).sequence());
         }

@@ -32,6 +32,6 @@ class HistoryProof {
     }
 
     private List<AuditEntry> page(long after) {
-        return audit.list(after, AuditLog.MOST_LISTED, Optional.empty());
+        return audit.listEntries(after, AuditLog.MAX_PAGE_SIZE, Optional.empty());
     }
 }

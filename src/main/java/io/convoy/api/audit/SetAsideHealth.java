@@ -1,6 +1,6 @@
 package io.convoy.api.audit;
 
-import io.convoy.audit.SetAside;
+import io.convoy.audit.UnreadableRowRegistry;
 import io.convoy.audit.Unreadable;
 import io.convoy.identity.tokens.TokenHolders;
 import jakarta.inject.Singleton;
@@ -18,10 +18,10 @@ import org.eclipse.microprofile.health.Readiness;
 @Singleton
 class SetAsideHealth implements HealthCheck {
 
-    private final SetAside setAside;
+    private final UnreadableRowRegistry setAside;
     private final TokenHolders holders;
 
-    SetAsideHealth(SetAside setAside, TokenHolders holders) {
+    SetAsideHealth(UnreadableRowRegistry setAside, TokenHolders holders) {
         this.setAside = setAside;
         this.holders = holders;
     }
@@ -31,8 +31,8 @@ class SetAsideHealth implements HealthCheck {
         HealthCheckResponseBuilder answer =
                 HealthCheckResponse.named("Set aside").up();
         try {
-            List<Unreadable> all = setAside.all();
-            if (holders.areRequired()) {
+            List<Unreadable> all = setAside.listUnreadableRows();
+            if (holders.isTokenRequired()) {
                 answer.withData("count", all.size());
             } else {
                 all.forEach(one -> answer.withData(one.kind() + " " + one.name(), one.reason()));

@@ -2,7 +2,7 @@ package io.convoy.api.audit;
 
 import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
-import io.convoy.audit.SetAside;
+import io.convoy.audit.UnreadableRowRegistry;
 import io.convoy.audit.Unreadable;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
@@ -15,9 +15,9 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class UnreadableResource {
 
-    private final SetAside setAside;
+    private final UnreadableRowRegistry setAside;
 
-    UnreadableResource(SetAside setAside) {
+    UnreadableResource(UnreadableRowRegistry setAside) {
         this.setAside = setAside;
     }
 
@@ -27,6 +27,6 @@ class UnreadableResource {
             summary = "Stored rows that cannot be read, with the reason. Everything else continues without them",
             description = "kind is cluster, plan, approval, run, program, wave, hold, choice, subscriber or freeze.")
     public Page<Unreadable> list() {
-        return new Page<>(setAside.all(), null);
+        return new Page<>(setAside.listUnreadableRows(), null);
     }
 }

@@ -4,12 +4,12 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.tokens.ActorNames;
-import io.convoy.identity.tokens.Holder;
+import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenHolders;
 import io.convoy.identity.tokens.TokenText;
-import io.convoy.identity.tokens.UnknownTokens;
+import io.convoy.identity.tokens.UnknownTokenLimiter;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -39,17 +39,17 @@ public class Authentication {
     private static final String FEED = "/api/v1/calendar/feed.ics";
 
     private final TokenHolders holders;
-    private final UnknownTokens unknown;
+    private final UnknownTokenLimiter unknown;
     private final ClusterPlaces places;
     private final CallerIdentity caller;
     private final boolean required;
 
-    Authentication(TokenHolders holders, UnknownTokens unknown, ClusterPlaces places, CallerIdentity caller) {
+    Authentication(TokenHolders holders, UnknownTokenLimiter unknown, ClusterPlaces places, CallerIdentity caller) {
         this.holders = holders;
         this.unknown = unknown;
         this.places = places;
         this.caller = caller;
-        this.required = holders.areRequired();
+        this.required = holders.isTokenRequired();
     }
 
     /** Returns whether every caller needs a token. */
@@ -68,7 +68,7 @@ public class Authentication {
 
     private @Nullable Response byToken(ContainerRequestContext request, String path) {
         String token = token(request, path);
-        Optional<Holder> holder = holders.inFile(token);
+        Optional<TokenHolder> holder = holders.findInFile(token);
         Optional<TokenText> made = TokenText.parse(token);
         if (holder.isPresent()) {
             caller.is(holder.get());
@@ -101,7 +101,7 @@ public class Authentication {
 
     /** Returns the response to an unknown token: 401, or 429 after too many unknown tokens from the same address. */
     Response unknown(String path) {
-        return unknown.note(caller.address()).map(wait -> tooMany(path, wait)).orElseGet(() -> nobody(path));
+        return unknown.recordFailedAttempt(caller.address()).map(wait -> tooMany(path, wait)).orElseGet(() -> nobody(path));
     }
 
     private static Response tooMany(String path, Duration wait) {
@@ -116,8 +116,8 @@ public class Authentication {
      * database.
      */
     boolean seesFleet(@Nullable String authorization) {
-        return holders.of(bearer(authorization))
-                .filter(holder -> holder.grants().allow(Permission.FLEET_READ, Place.FLEET))
+        return holders.findHolder(bearer(authorization))
+                .filter(holder -> holder.grants().allows(Permission.FLEET_READ, FleetLocation.FLEET))
                 .isPresent();
     }
 
@@ -133,8 +133,8 @@ public class Authentication {
         String token = bearer(request.getHeader(HttpHeaders.AUTHORIZATION));
         return token.isEmpty()
                 ? !required
-                : holders.inFile(token)
-                        .filter(holder -> holder.grants().allow(permission, Place.FLEET))
+                : holders.findInFile(token)
+                        .filter(holder -> holder.grants().allows(permission, FleetLocation.FLEET))
                         .isPresent();
     }
 
@@ -143,14 +143,14 @@ public class Authentication {
     public boolean allows(HttpServerRequest request, Permission permission, ClusterName cluster) {
         String token = bearer(request.getHeader(HttpHeaders.AUTHORIZATION));
         return request.getHeader(ORIGIN) == null
-                && holders.inFile(token)
+                && holders.findInFile(token)
                         .or(() -> TokenText.parse(token)
-                                .flatMap(made -> unknown.holderOf(
+                                .flatMap(made -> unknown.findHolder(
                                         made, request.remoteAddress().hostAddress())))
-                        .map(Holder::grants)
-                        .filter(grants -> grants.allow(permission, Place.FLEET)
+                        .map(TokenHolder::grants)
+                        .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
                                 || places.of(cluster)
-                                        .filter(place -> grants.allow(permission, place))
+                                        .filter(place -> grants.allows(permission, place))
                                         .isPresent())
                         .isPresent();
     }
@@ -170,10 +170,10 @@ public class Authentication {
         }
         String name = request.getHeaderString(ACTOR);
         if (name != null && !ActorNames.isValid(name)) {
-            return Problems.of(400, ACTOR + " is made of " + ActorNames.FORM, path);
+            return Problems.of(400, ACTOR + " is made of " + ActorNames.SYNTAX_DESCRIPTION, path);
         }
         if (name != null) {
-            caller.is(new Holder(new Actor(name), Grants.EVERYTHING));
+            caller.is(new TokenHolder(new Actor(name), Grants.EVERYTHING));
         }
         return null;
     }

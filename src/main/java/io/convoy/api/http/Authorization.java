@@ -3,12 +3,12 @@ package io.convoy.api.http;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Scope;
-import io.convoy.identity.tokens.Holder;
-import io.convoy.identity.tokens.RefusedCalls;
+import io.convoy.identity.tokens.TokenHolder;
+import io.convoy.identity.tokens.DeniedCallAuditor;
 import io.convoy.identity.tokens.TokenText;
-import io.convoy.identity.tokens.UnknownTokens;
+import io.convoy.identity.tokens.UnknownTokenLimiter;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ResourceInfo;
@@ -28,18 +28,18 @@ class Authorization {
     /** The path prefix of the console, which has already identified the caller by the session. */
     private static final String PAGES = "/ui";
 
-    private final UnknownTokens tokens;
+    private final UnknownTokenLimiter tokens;
     private final Authentication authentication;
     private final CallerIdentity caller;
     private final NamedPlaces places;
-    private final RefusedCalls refused;
+    private final DeniedCallAuditor refused;
 
     Authorization(
-            UnknownTokens tokens,
+            UnknownTokenLimiter tokens,
             Authentication authentication,
             CallerIdentity caller,
             NamedPlaces places,
-            RefusedCalls refused) {
+            DeniedCallAuditor refused) {
         this.tokens = tokens;
         this.authentication = authentication;
         this.caller = caller;
@@ -63,7 +63,7 @@ class Authorization {
         try {
             check(permission, needs != null && needs.anywhere(), uri);
         } catch (Forbidden | Refusal refusal) {
-            refused.note(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
+            refused.recordDenial(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
             throw refusal;
         }
         return null;
@@ -71,21 +71,21 @@ class Authorization {
 
     private boolean isKnown() {
         Optional<TokenText> presented = caller.presented();
-        Optional<Holder> holder = presented.flatMap(token -> tokens.holderOf(token, caller.address()));
+        Optional<TokenHolder> holder = presented.flatMap(token -> tokens.findHolder(token, caller.address()));
         holder.ifPresent(caller::is);
         return presented.isEmpty() || holder.isPresent();
     }
 
     private void check(Permission permission, boolean anywhere, UriInfo uri) {
         Grants grants = caller.grants();
-        List<Scope> scopes = grants.scopes(permission);
+        List<Scope> scopes = grants.findScopes(permission);
         boolean allowed = anywhere
                 ? !scopes.isEmpty()
-                : grants.allow(permission, Place.FLEET) || grants.allow(permission, places.of(uri, grants));
+                : grants.allows(permission, FleetLocation.FLEET) || grants.allows(permission, places.of(uri, grants));
         if (!allowed) {
             throw new Forbidden(
                     permission,
-                    "You may not " + permission.meaning() + (scopes.isEmpty() ? "" : " here, only in " + scopes)
+                    "You may not " + permission.description() + (scopes.isEmpty() ? "" : " here, only in " + scopes)
                             + ": ask an administrator for a role that allows " + permission);
         }
     }

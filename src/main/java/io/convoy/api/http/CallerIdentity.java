@@ -2,7 +2,7 @@ package io.convoy.api.http;
 
 import io.convoy.base.Actor;
 import io.convoy.identity.roles.Grants;
-import io.convoy.identity.tokens.Holder;
+import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenText;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import jakarta.enterprise.context.RequestScoped;
@@ -12,7 +12,7 @@ import java.util.Optional;
 @RequestScoped
 public class CallerIdentity {
 
-    private Holder holder = new Holder(new Actor("local"), Grants.EVERYTHING);
+    private TokenHolder holder = new TokenHolder(new Actor("local"), Grants.EVERYTHING);
     private Optional<TokenText> presented = Optional.empty();
     private boolean known;
 
@@ -39,7 +39,7 @@ public class CallerIdentity {
     }
 
     /** Records the identity of the caller after authentication. */
-    public void is(Holder found) {
+    public void is(TokenHolder found) {
         holder = found;
         presented = Optional.empty();
         known = true;

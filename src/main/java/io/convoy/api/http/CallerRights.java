@@ -2,7 +2,7 @@ package io.convoy.api.http;
 
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.program.decide.WithholdReason;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.Map;
@@ -17,7 +17,7 @@ public class CallerRights {
 
     private final CallerIdentity caller;
     private final ClusterPlaces places;
-    private @Nullable Map<ClusterName, Place> known;
+    private @Nullable Map<ClusterName, FleetLocation> known;
 
     CallerRights(CallerIdentity caller, ClusterPlaces places) {
         this.caller = caller;
@@ -26,7 +26,7 @@ public class CallerRights {
 
     /** Returns whether the caller may read the whole fleet, so that nothing needs to be redacted. */
     public boolean seeAll() {
-        return caller.grants().allow(Permission.FLEET_READ, Place.FLEET);
+        return caller.grants().allows(Permission.FLEET_READ, FleetLocation.FLEET);
     }
 
     /** Returns the reason, or {@link #REDACTED_REASON} if it may mention clusters that the caller cannot see. */
@@ -40,16 +40,16 @@ public class CallerRights {
 
     /** Returns whether the caller has a role for the wave itself, even while the wave has no clusters. */
     public boolean seeWave(String name) {
-        return caller.grants().allow(Permission.FLEET_READ, Place.in("wave:" + name));
+        return caller.grants().allows(Permission.FLEET_READ, FleetLocation.inScope("wave:" + name));
     }
 
     public boolean allow(Permission permission, ClusterName cluster) {
-        return caller.grants().allow(permission, Place.FLEET)
-                || caller.grants().allow(permission, known().getOrDefault(cluster, Place.FLEET));
+        return caller.grants().allows(permission, FleetLocation.FLEET)
+                || caller.grants().allows(permission, known().getOrDefault(cluster, FleetLocation.FLEET));
     }
 
-    private Map<ClusterName, Place> known() {
-        Map<ClusterName, Place> read = known == null ? places.all() : known;
+    private Map<ClusterName, FleetLocation> known() {
+        Map<ClusterName, FleetLocation> read = known == null ? places.all() : known;
         known = read;
         return read;
     }

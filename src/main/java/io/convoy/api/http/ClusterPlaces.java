@@ -3,7 +3,7 @@ package io.convoy.api.http;
 import static java.util.stream.Collectors.toMap;
 
 import io.convoy.base.ClusterName;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.program.model.Member;
@@ -30,11 +30,11 @@ public class ClusterPlaces {
     }
 
     /** Returns the scopes of a cluster, or empty if the cluster is not in the inventory. */
-    public Optional<Place> of(ClusterName name) {
+    public Optional<FleetLocation> of(ClusterName name) {
         return inventory.find(name).map(cluster -> place(cluster, waves()));
     }
 
-    Map<ClusterName, Place> all() {
+    Map<ClusterName, FleetLocation> all() {
         Map<ClusterName, String> waves = waves();
         return inventory.all().stream().collect(toMap(Cluster::name, cluster -> place(cluster, waves)));
     }
@@ -44,11 +44,11 @@ public class ClusterPlaces {
                 .collect(toMap(Member::cluster, member -> member.wave().name()));
     }
 
-    private static Place place(Cluster cluster, Map<ClusterName, String> waves) {
+    private static FleetLocation place(Cluster cluster, Map<ClusterName, String> waves) {
         Set<String> parts = new HashSet<>();
         parts.add("environment:" + cluster.environment().word());
         Optional.ofNullable(cluster.labels().get(CUSTOMER)).ifPresent(tenant -> parts.add("tenant:" + tenant));
         Optional.ofNullable(waves.get(cluster.name())).ifPresent(wave -> parts.add("wave:" + wave));
-        return new Place(parts);
+        return new FleetLocation(parts);
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.api.http;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import java.time.Duration;
 
@@ -16,7 +16,7 @@ public final class Durations {
      */
     public static Duration parse(String text, String pointer) {
         try {
-            return DurationWords.parse(text);
+            return DurationText.parse(text);
         } catch (IllegalArgumentException e) {
             throw Refusal.invalidAt(pointer, "This is not a duration: write PT30S or 30s");
         }

@@ -6,7 +6,7 @@ import io.convoy.base.RunId;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Grants;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.program.decide.HoldScope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,43 +32,43 @@ class NamedPlaces {
         this.runs = runs;
     }
 
-    Place of(UriInfo uri, Grants grants) {
+    FleetLocation of(UriInfo uri, Grants grants) {
         MultivaluedMap<String, String> names = uri.getPathParameters();
         String collection = uri.getPath().replaceFirst("^/(api/v1|ui)/", "").replaceFirst("/.*", "");
         if (names.isEmpty()) {
-            return Place.FLEET;
+            return FleetLocation.FLEET;
         }
         return switch (collection) {
             case "clusters" -> cluster(names.getFirst("name"), grants);
             case "runs" -> run(RunId.parse(names.getFirst("id")), grants);
-            case "waves" -> Place.in(WAVE + names.getFirst("name"));
+            case "waves" -> FleetLocation.inScope(WAVE + names.getFirst("name"));
             case "holds" -> held(HoldScope.parse(names.getFirst("scope")).value(), grants);
-            default -> Place.FLEET;
+            default -> FleetLocation.FLEET;
         };
     }
 
-    private Place cluster(String text, Grants grants) {
+    private FleetLocation cluster(String text, Grants grants) {
         Optional<ClusterName> name =
                 Optional.of(text).filter(ClusterName::isValid).map(ClusterName::new);
-        Place place = name.flatMap(clusters::of).orElse(Place.FLEET);
-        if (!grants.reach(place)) {
+        FleetLocation place = name.flatMap(clusters::of).orElse(FleetLocation.FLEET);
+        if (!grants.canSee(place)) {
             throw InventoryStore.unknown(text);
         }
         return place;
     }
 
-    private Place run(RunId id, Grants grants) {
-        Place place = runs.find(id).map(Run::cluster).flatMap(clusters::of).orElse(Place.FLEET);
-        if (!grants.reach(place)) {
+    private FleetLocation run(RunId id, Grants grants) {
+        FleetLocation place = runs.find(id).map(Run::cluster).flatMap(clusters::of).orElse(FleetLocation.FLEET);
+        if (!grants.canSee(place)) {
             throw Refusal.notFound("There is no run " + id);
         }
         return place;
     }
 
-    private Place held(String scope, Grants grants) {
+    private FleetLocation held(String scope, Grants grants) {
         if (scope.startsWith(CLUSTER)) {
             return cluster(scope.substring(CLUSTER.length()), grants);
         }
-        return scope.startsWith(WAVE) ? Place.in(scope) : Place.FLEET;
+        return scope.startsWith(WAVE) ? FleetLocation.inScope(scope) : FleetLocation.FLEET;
     }
 }

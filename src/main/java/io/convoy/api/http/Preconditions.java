@@ -38,7 +38,7 @@ public record Preconditions(
                 .filter(tag -> tag.strip().equals("*"))
                 .map(tag -> 0L);
         if (first.isEmpty() && isRequired) {
-            throw Refusal.unconditional(
+            throw Refusal.preconditionRequired(
                     "Say which version is replaced: If-Match with the ETag that GET has answered, or If-None-Match: * for the first one");
         }
         return first;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import io.convoy.inventory.file.NearestWord;
 import io.convoy.program.form.JsonProblem;
 import jakarta.ws.rs.NotFoundException;
@@ -113,10 +113,10 @@ class ProblemMapper {
 
     @ServerExceptionMapper
     Response unexpected(Exception failure, UriInfo uri) {
-        if (DatabaseTrouble.in(failure).isPresent()) {
+        if (DatabaseFailure.findIn(failure).isPresent()) {
             return databaseAway(failure, uri);
         }
-        if (DatabaseTrouble.isUnstorable(failure)) {
+        if (DatabaseFailure.isUnstorable(failure)) {
             return Problems.of(
                     422,
                     "A text holds the character U+0000, or a time or number is beyond what can be stored; nothing was"

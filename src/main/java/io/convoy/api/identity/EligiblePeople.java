@@ -2,8 +2,8 @@ package io.convoy.api.identity;
 
 import io.convoy.base.Actor;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
-import io.convoy.identity.tokens.Holder;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param clusterScopes the tenant, environment and wave of the cluster
  * @param requiresTwoPeople whether the four-eyes rule applies to the cluster
  */
-record EligiblePeople(List<Holder> all, Place place, boolean takesTwo) {
+record EligiblePeople(List<TokenHolder> all, FleetLocation place, boolean takesTwo) {
 
     /** Returns a message if no token holder can approve a plan by this author, or empty if one can. */
     Optional<String> objectionToApproval(Actor maker) {
@@ -55,7 +55,7 @@ record EligiblePeople(List<Holder> all, Place place, boolean takesTwo) {
      */
     private Optional<String> objection(String what, Permission permission, String role, Optional<Actor> first) {
         boolean somebody = all.stream()
-                .filter(one -> one.grants().allow(permission, place))
+                .filter(one -> one.grants().allows(permission, place))
                 .map(one -> one.actor().person())
                 .anyMatch(person ->
                         first.filter(one -> one.person().equals(person)).isEmpty());

@@ -48,7 +48,7 @@ class MeResource {
         List<Allowed> allowed = Arrays.stream(Permission.values())
                 .map(permission -> new Allowed(
                         permission.word(),
-                        grants.scopes(permission).stream().map(Scope::value).toList()))
+                        grants.findScopes(permission).stream().map(Scope::value).toList()))
                 .filter(permission -> !permission.in().isEmpty())
                 .toList();
         return new Me(caller.actor().name(), grants.words(), allowed);

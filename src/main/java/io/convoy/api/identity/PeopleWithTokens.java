@@ -2,7 +2,7 @@ package io.convoy.api.identity;
 
 import io.convoy.api.http.ClusterPlaces;
 import io.convoy.base.ClusterName;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.tokens.TokenHolders;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.Plans;
@@ -31,12 +31,12 @@ class PeopleWithTokens implements MissingPeople {
 
     @Override
     public Optional<String> of(ClusterName cluster) {
-        return holders.areRequired() ? objection(cluster) : Optional.empty();
+        return holders.isTokenRequired() ? objection(cluster) : Optional.empty();
     }
 
     private Optional<String> objection(ClusterName cluster) {
         EligiblePeople people =
-                new EligiblePeople(holders.all(), places.of(cluster).orElse(Place.FLEET), fourEyes.takesTwo(cluster));
+                new EligiblePeople(holders.listHolders(), places.of(cluster).orElse(FleetLocation.FLEET), fourEyes.takesTwo(cluster));
         Optional<Approval> approval = plans.approval(cluster);
         return approval.isPresent()
                 ? people.objectionToRun(

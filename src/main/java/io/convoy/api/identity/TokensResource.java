@@ -7,7 +7,7 @@ import io.convoy.api.http.Paging;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.tokens.Token;
-import io.convoy.identity.tokens.Tokens;
+import io.convoy.identity.tokens.TokenService;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Who may")
 class TokensResource {
 
-    private final Tokens tokens;
+    private final TokenService tokens;
     private final CallerIdentity caller;
 
-    TokensResource(Tokens tokens, CallerIdentity caller) {
+    TokensResource(TokenService tokens, CallerIdentity caller) {
         this.tokens = tokens;
         this.caller = caller;
     }
@@ -41,7 +41,7 @@ class TokensResource {
     public Page<TokenBody> list(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
         return Paging.of(limit, after)
-                .of(tokens.all().stream().map(TokenBody::of).toList(), TokenBody::id);
+                .of(tokens.listAll().stream().map(TokenBody::of).toList(), TokenBody::id);
     }
 
     @POST

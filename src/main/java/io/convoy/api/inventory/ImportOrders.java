@@ -3,7 +3,7 @@ package io.convoy.api.inventory;
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.inventory.binding.Sources;
 import io.convoy.inventory.discovery.ImportedLogins;
 import io.convoy.inventory.store.InventoryImport;
@@ -41,7 +41,7 @@ public class ImportOrders {
     }
 
     private void checkLogins(Sources sources, Optional<String> fleet) {
-        if (!caller.grants().allow(Permission.INVENTORY_DISCOVER, Place.FLEET)) {
+        if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
             Set<ClusterName> planned = plans.planned();
             logins.check(
                     imports.read(sources, fleet),

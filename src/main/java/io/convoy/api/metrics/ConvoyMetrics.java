@@ -1,7 +1,7 @@
 package io.convoy.api.metrics;
 
 import io.convoy.api.inventory.RunStates;
-import io.convoy.audit.SetAside;
+import io.convoy.audit.UnreadableRowRegistry;
 import io.convoy.execution.scheduler.RunStatistics;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
@@ -27,11 +27,11 @@ class ConvoyMetrics implements MeterBinder {
     private final Subscribers subscribers;
     private final Holds holds;
     private final ProgramProgress progress;
-    private final SetAside setAside;
+    private final UnreadableRowRegistry setAside;
     private final Lately<Reading> lately = new Lately<>(this::read);
 
     ConvoyMetrics(
-            RunStatistics runs, Subscribers subscribers, Holds holds, ProgramProgress progress, SetAside setAside) {
+            RunStatistics runs, Subscribers subscribers, Holds holds, ProgramProgress progress, UnreadableRowRegistry setAside) {
         this.runs = runs;
         this.subscribers = subscribers;
         this.holds = holds;
@@ -56,7 +56,7 @@ class ConvoyMetrics implements MeterBinder {
                 subscribers.reports(),
                 holds.count(),
                 progress.limits().stream().filter(LimitUse::isReached).count(),
-                setAside.all().size());
+                setAside.listUnreadableRows().size());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.convoy.api.metrics;
 
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -44,7 +44,7 @@ final class Lately<T> {
         } catch (RuntimeException e) {
             // An unavailable database is logged at debug level only, because other components report it.
             LOG.logf(
-                    DatabaseTrouble.in(e).isPresent() ? Level.DEBUG : Level.WARN,
+                    DatabaseFailure.findIn(e).isPresent() ? Level.DEBUG : Level.WARN,
                     e,
                     "Convoy's metrics could not be read");
             return Optional.empty();

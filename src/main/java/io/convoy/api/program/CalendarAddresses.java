@@ -5,7 +5,7 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.Role;
 import io.convoy.identity.tokens.NewToken;
 import io.convoy.identity.tokens.Token;
-import io.convoy.identity.tokens.Tokens;
+import io.convoy.identity.tokens.TokenService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
@@ -27,11 +27,11 @@ public class CalendarAddresses {
     /** The number of feeds is limited, because every caller with read access may create them. */
     private static final int MOST_EACH = 10;
 
-    private final Tokens tokens;
+    private final TokenService tokens;
     private final CallerIdentity caller;
     private final Clock clock;
 
-    CalendarAddresses(Tokens tokens, CallerIdentity caller, Clock clock) {
+    CalendarAddresses(TokenService tokens, CallerIdentity caller, Clock clock) {
         this.tokens = tokens;
         this.caller = caller;
         this.clock = clock;
@@ -45,7 +45,7 @@ public class CalendarAddresses {
      * #MAX_FEEDS_PER_PERSON}.
      */
     public Feed create(UriInfo uri) {
-        List<String> roles = caller.grants().scopes(Permission.FLEET_READ).stream()
+        List<String> roles = caller.grants().findScopes(Permission.FLEET_READ).stream()
                 .map(scope -> Role.CALENDAR.word() + "@" + scope)
                 .toList();
         Instant expires = clock.instant().plus(YEAR_DAYS, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
@@ -63,7 +63,7 @@ public class CalendarAddresses {
 
     private void revokeOldest() {
         String person = caller.actor().person();
-        tokens.all().stream()
+        tokens.listAll().stream()
                 .filter(token -> token.name().equals(person)
                         && token.createdBy().person().equals(person))
                 .filter(token ->

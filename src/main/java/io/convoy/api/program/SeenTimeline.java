@@ -3,7 +3,7 @@ package io.convoy.api.program;
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.CallerRights;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.program.times.Span;
 import io.convoy.wave.timeline.CalendarEntry;
 import io.convoy.wave.timeline.Timeline;
@@ -51,7 +51,7 @@ public class SeenTimeline {
      * Returns the calendar entries of the clusters that the caller may see, and the entries that apply to all clusters.
      */
     public List<CalendarEntry> days(Span view) {
-        boolean all = caller.grants().allow(Permission.CALENDAR_READ, Place.FLEET);
+        boolean all = caller.grants().allows(Permission.CALENDAR_READ, FleetLocation.FLEET);
         return CalendarEntry.of(timelines.present(view, PATIENCE), view).stream()
                 .filter(entry -> all || isSeen(entry))
                 .toList();

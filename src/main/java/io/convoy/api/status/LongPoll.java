@@ -1,7 +1,7 @@
 package io.convoy.api.status;
 
 import io.convoy.api.http.Durations;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,7 +45,7 @@ record LongPoll(Duration longest, long since) {
     static Duration parse(String wait) {
         Duration parsed = Durations.parse(wait, "");
         if (parsed.isNegative() || parsed.compareTo(LONGEST) > 0) {
-            throw Refusal.invalidAt("", "wait is at most " + DurationWords.of(LONGEST));
+            throw Refusal.invalidAt("", "wait is at most " + DurationText.format(LONGEST));
         }
         return parsed;
     }

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.access;
 
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.HostSockets;
 import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
@@ -32,7 +32,7 @@ public record JumpCommand(String name, List<String> words) {
      * Returns a socket factory that tunnels to the node. No shell is involved, so a value from the inventory always
      * stays within one argument.
      */
-    public ForeignSockets to(String cluster, String address) {
+    public HostSockets to(String cluster, String address) {
         return port -> open(words.stream()
                 .map(word -> word.replace("{cluster}", cluster)
                         .replace("{address}", Endpoint.host(address))

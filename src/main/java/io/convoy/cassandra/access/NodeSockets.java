@@ -2,8 +2,8 @@ package io.convoy.cassandra.access;
 
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Route.Tls;
-import io.convoy.jmx.EncryptedSockets;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.TlsSockets;
+import io.convoy.jmx.HostSockets;
 import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLContext;
@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSocket;
  *
  * @param transport opens the underlying unencrypted sockets, directly or through a tunnel
  */
-public record NodeSockets(Listener listener, ForeignSockets way, TlsContexts contexts) implements ForeignSockets {
+public record NodeSockets(Listener listener, HostSockets way, TlsContexts contexts) implements HostSockets {
 
     @Override
     public Socket open(int port) throws IOException {
@@ -39,6 +39,6 @@ public record NodeSockets(Listener listener, ForeignSockets way, TlsContexts con
 
     /** Performs the TLS handshake on a plain socket, and closes the socket if the handshake fails. */
     SSLSocket encrypted(Socket plain, SSLContext context, boolean checksNames) throws IOException {
-        return new EncryptedSockets(way, listener.endpoint().host(), context, checksNames).encrypted(plain);
+        return new TlsSockets(way, listener.endpoint().host(), context, checksNames).startTls(plain);
     }
 }

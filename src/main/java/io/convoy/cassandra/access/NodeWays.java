@@ -7,7 +7,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Route;
 import io.convoy.inventory.model.Route.Tls;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.HostSockets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -24,7 +24,7 @@ public record NodeWays(
         Cluster cluster,
         TlsContexts contexts,
         Map<String, JumpCommand> commands,
-        Function<String, ForeignSockets> forwarding,
+        Function<String, HostSockets> forwarding,
         Duration limit) {
 
     /** The name of the built-in command that uses the platform's port forwarding and needs no configuration. */
@@ -34,7 +34,7 @@ public record NodeWays(
     public NodeSockets cql(Endpoint endpoint) {
         Endpoint reached = new Endpoint(route().to(endpoint.host()), endpoint.port());
         return new NodeSockets(
-                Listener.cql(reached, route().tls()), ForeignSockets.to(reached.host(), limit), contexts);
+                Listener.cql(reached, route().tls()), HostSockets.directTo(reached.host(), limit), contexts);
     }
 
     /** Returns the socket factory for a node's JMX port, given the address by which its peers know it. */
@@ -42,13 +42,13 @@ public record NodeWays(
         Optional<Jmx> jmx = cluster.access().flatMap(Access::jmx);
         Endpoint reached = new Endpoint(route().to(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
         Optional<Tls> tls = jmx.flatMap(Jmx::tls).map(own -> own.orStoresOf(route().tls()));
-        ForeignSockets way = jmx.flatMap(Jmx::command)
+        HostSockets way = jmx.flatMap(Jmx::command)
                 .map(name -> name.equals(PORT_FORWARD) ? forwarding.apply(address) : command(name, reached.host()))
-                .orElseGet(() -> ForeignSockets.to(reached.host(), limit));
+                .orElseGet(() -> HostSockets.directTo(reached.host(), limit));
         return new NodeSockets(Listener.jmx(reached, tls), way, contexts);
     }
 
-    private ForeignSockets command(String name, String address) {
+    private HostSockets command(String name, String address) {
         JumpCommand command = commands.get(name);
         return command != null
                 ? command.to(cluster.name().value(), address)

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.clients;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
@@ -89,7 +89,7 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                 .filter(ignored -> log.quietFor().compareTo(ClientTimes.SHORT_QUIET) < 0)
                 .map(ignored -> Outcome.waiting(
                         "Requests have reached " + datacenter + "; waits until none has for "
-                                + DurationWords.of(ClientTimes.SHORT_QUIET),
+                                + DurationText.format(ClientTimes.SHORT_QUIET),
                         ClientTimes.POLL));
     }
 
@@ -109,7 +109,7 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
         return awaited.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Outcome.waiting(
-                        "Watches for " + DurationWords.of(needed) + " whether " + ClientMessages.listFirst(awaited)
+                        "Watches for " + DurationText.format(needed) + " whether " + ClientMessages.listFirst(awaited)
                                 + " will use " + step.datacenter()
                                 + ": a driver tries a node again only some time after it refused the login",
                         ClientTimes.POLL));
@@ -120,7 +120,7 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                 + " that could be read counted ";
         return Outcome.done(log.lastRequest()
                 .map(last -> nodes + "requests for " + ClientMessages.listRequests(log.requests()) + ", and none since "
-                        + DurationWords.moment(last))
+                        + DurationText.formatInstant(last))
                 .orElse(nodes + "no request of an application that is not waived"));
     }
 }

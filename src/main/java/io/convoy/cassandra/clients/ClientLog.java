@@ -1,6 +1,6 @@
 package io.convoy.cassandra.clients;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.notes.StepObjection;
@@ -151,7 +151,7 @@ record ClientLog(
                 open -> StepObjection.waivable(
                         "client",
                         "requests@" + datacenter + "/" + open.since().truncatedTo(ChronoUnit.MILLIS),
-                        "Requests reached " + datacenter + " after " + DurationWords.moment(open.since()) + ": "
+                        "Requests reached " + datacenter + " after " + DurationText.formatInstant(open.since()) + ": "
                                 + ClientMessages.listRequests(open.requests()) + ". Connected at a sample: "
                                 + listApplications()
                                 + ". Correct the sender, which may be a periodic job, then waive this name; it covers no later request."));
@@ -203,7 +203,7 @@ record ClientLog(
         return new Measurement(
                 title,
                 latest.taken(),
-                ClientMessages.METHOD + " The first sample is of " + DurationWords.moment(begun) + ".",
+                ClientMessages.METHOD + " The first sample is of " + DurationText.formatInstant(begun) + ".",
                 List.of("Client or table", "Details", "Observed"),
                 rows,
                 unobserved);

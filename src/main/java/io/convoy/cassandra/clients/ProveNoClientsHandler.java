@@ -1,6 +1,6 @@
 package io.convoy.cassandra.clients;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
@@ -112,8 +112,8 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
             String datacenter, Duration quiet, ClientLog log, Instant quietSince, boolean hasUnknownSender) {
         Duration poll =
                 ClientTimes.pollUntil(quietSince.plus(quiet), log.latest().taken());
-        String wait = "No request has reached " + datacenter + " since " + DurationWords.moment(quietSince)
-                + "; waits for " + DurationWords.of(quiet) + " without any";
+        String wait = "No request has reached " + datacenter + " since " + DurationText.formatInstant(quietSince)
+                + "; waits for " + DurationText.format(quiet) + " without any";
         return hasUnknownSender
                 ? Outcome.NeedsOperator.of(
                         "A client that Convoy cannot name has used " + datacenter + ". " + wait,
@@ -128,7 +128,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     private static Outcome done(ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
         List<String> evidence = new ArrayList<>();
         String nodes = Counted.of(sample.nodes().size(), "node") + " of " + step.datacenter();
-        evidence.add("From " + DurationWords.moment(quietSince) + " to " + DurationWords.moment(sample.taken())
+        evidence.add("From " + DurationText.formatInstant(quietSince) + " to " + DurationText.formatInstant(sample.taken())
                 + " the " + nodes + " counted no request for a table of an application, waived clients aside");
         if (sample.distinctClients().isEmpty()) {
             evidence.add("No client was connected at the last sample");

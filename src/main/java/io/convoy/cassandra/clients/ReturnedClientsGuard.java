@@ -1,6 +1,6 @@
 package io.convoy.cassandra.clients;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.guard.StepObjections;
@@ -111,7 +111,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
 
             return now.isBefore(end)
                     ? Optional.of(Outcome.waiting(
-                            "Checks until " + DurationWords.moment(end) + " that no client uses " + datacenter,
+                            "Checks until " + DurationText.formatInstant(end) + " that no client uses " + datacenter,
                             ClientTimes.pollUntil(end, now)))
                     : Optional.empty();
         }

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.guards;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.marks.Mark;
 import io.convoy.cassandra.marks.RepairMark;
 import io.convoy.execution.guard.DeletionGuard;
@@ -105,7 +105,7 @@ final class ConversionGuard implements DeletionGuard {
                 "A full repair succeeded. Convoy read every node's start time and lost hints when it began and immediately before the change.",
                 List.of("repair began", "nodes read", "every missed write since then was hinted"),
                 List.of(List.of(
-                        DurationWords.moment(begun.at()),
+                        DurationText.formatInstant(begun.at()),
                         String.valueOf(now.started().size()),
                         now.hasKeptAllHintsSince(begun) ? "yes" : "unknown")),
                 List.of(

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.guards;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.marks.HintCounters;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -93,7 +93,7 @@ final class HintDeliveryGuard implements DeletionGuard {
         if (!counters.areAllListed(context.now())) {
             return Optional.of(Outcome.waiting(
                     "No replica is removed until " + datacenter + " has written no hint for "
-                            + DurationWords.of(HintCounters.UNTIL_LISTED),
+                            + DurationText.format(HintCounters.UNTIL_LISTED),
                     POLL_INTERVAL));
         }
         context.notes().measure("hints/" + datacenter, measure(datacenter, hints, down, context.now()));
@@ -106,7 +106,7 @@ final class HintDeliveryGuard implements DeletionGuard {
                 "Hints on " + datacenter + " before it gave up replicas",
                 now,
                 "Convoy read system_views.pending_hints and the TotalHints counter of each node before every change; this is the last reading. The counters were zero or had stood still for "
-                        + DurationWords.of(HintCounters.UNTIL_LISTED) + ".",
+                        + DurationText.format(HintCounters.UNTIL_LISTED) + ".",
                 List.of("node", "hints written since its start", "nodes elsewhere with pending hints"),
                 hints.entrySet().stream()
                         .map(node -> List.of(

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.guards;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.run.StepContext;
 import java.time.Instant;
@@ -31,7 +31,7 @@ final class ProofLog {
                                 List.of("keyspace", "checked", "proof"),
                                 context.notes().findAll(prefix, Entry.class).stream()
                                         .map(entry -> List.of(
-                                                entry.keyspace(), DurationWords.moment(entry.checked()), entry.proof()))
+                                                entry.keyspace(), DurationText.formatInstant(entry.checked()), entry.proof()))
                                         .toList(),
                                 List.of(
                                         HINT_ASSUMPTION,

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.guards;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.marks.Mark;
 import io.convoy.cassandra.marks.Marks;
 import io.convoy.cassandra.ring.DatacenterUse;
@@ -112,7 +112,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             ProofLog.add(
                     context,
                     removal,
-                    "The comparison of " + DurationWords.moment(compared.get().at()) + " still holds by the marks"
+                    "The comparison of " + DurationText.formatInstant(compared.get().at()) + " still holds by the marks"
                             + (down.isEmpty() ? "" : " of all nodes but " + listAddresses(down)));
             return Optional.empty();
         }

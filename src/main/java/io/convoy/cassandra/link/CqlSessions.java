@@ -14,7 +14,7 @@ import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import com.datastax.oss.driver.internal.core.context.DefaultDriverContext;
 import com.datastax.oss.driver.internal.core.context.NettyOptions;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.access.FailedLayer;
 import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
@@ -111,7 +111,7 @@ final class CqlSessions implements AutoCloseable {
                     sockets,
                     login,
                     new SocketTimeoutException("no session within "
-                            + DurationWords.of(patience.connect().plus(patience.answer()))));
+                            + DurationText.format(patience.connect().plus(patience.answer()))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableException("Interrupted while connecting to CQL of " + endpoint);

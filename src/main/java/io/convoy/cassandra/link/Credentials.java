@@ -38,7 +38,7 @@ public final class Credentials {
                 .orElseThrow(() -> new UnreadableSecret(
                         reference,
                         reference.isKubernetes() && !reference.isAllowed()
-                                ? reference.describeAllowance()
+                                ? reference.describeHowToAllow()
                                 : "it is not set, not readable, or not allowed by the server's convoy.secrets"));
         try {
             return Login.parse(secret);
@@ -55,7 +55,7 @@ public final class Credentials {
     private Optional<String> resolve(SecretReference reference, boolean isConfigured) {
         try {
             Optional<String> secret =
-                    isConfigured ? reference.findAsConfigured(environment) : reference.find(environment);
+                    isConfigured ? reference.findAsConfigured(environment) : reference.findSecret(environment);
             return secret.filter(text -> !text.isEmpty());
         } catch (IllegalStateException e) {
             throw new UnreadableSecret(reference, String.valueOf(e.getMessage()));

@@ -1,12 +1,12 @@
 package io.convoy.cassandra.link;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.access.FailedLayer;
 import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Patience;
-import io.convoy.jmx.ForeignJmx;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.UntrustedJmx;
+import io.convoy.jmx.HostSockets;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -71,13 +71,13 @@ public final class JmxNode implements AutoCloseable {
         if (earlier != null && !earlier.isDone()) {
             throw new UnreachableException("JMX of " + address() + " has not answered an earlier request yet");
         }
-        Future<T> answer = threads.submit(() -> ForeignJmx.read(() -> askNow(question)));
+        Future<T> answer = threads.submit(() -> UntrustedJmx.callFiltered(() -> askNow(question)));
         try {
             return answer.get(patience.answer().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             unanswered = answer;
             throw new UnreachableException(
-                    "JMX of " + address() + " gave no answer within " + DurationWords.of(patience.answer()));
+                    "JMX of " + address() + " gave no answer within " + DurationText.format(patience.answer()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableException("Interrupted while asking JMX of " + address());
@@ -95,7 +95,7 @@ public final class JmxNode implements AutoCloseable {
     Future<Optional<String>> begin(Question<?> question) {
         return threads.submit(() -> {
             try {
-                return ForeignJmx.read(() -> untilItEnds(question));
+                return UntrustedJmx.callFiltered(() -> untilItEnds(question));
             } catch (MBeanException | RuntimeMBeanException e) {
                 return Optional.of(UnreachableException.reason(e));
             } catch (IOException | JMException e) {
@@ -118,8 +118,8 @@ public final class JmxNode implements AutoCloseable {
      * keeps no record of it. The future fails if the node rejects the call or the response is lost.
      */
     <T> Future<T> beginAndHear(Question<T> question) {
-        return threads.submit(() -> ForeignJmx.read(() -> {
-            try (JMXConnector own = connect(target.sockets().patient())) {
+        return threads.submit(() -> UntrustedJmx.callFiltered(() -> {
+            try (JMXConnector own = connect(target.sockets().withLongTimeout())) {
                 return question.ask(own.getMBeanServerConnection());
             }
         }));
@@ -151,8 +151,8 @@ public final class JmxNode implements AutoCloseable {
         return connect(target.sockets());
     }
 
-    private JMXConnector connect(ForeignSockets sockets) throws IOException {
-        return ForeignJmx.connect(
+    private JMXConnector connect(HostSockets sockets) throws IOException {
+        return UntrustedJmx.connect(
                 target.address(),
                 sockets,
                 target.sockets().listener().endpoint().port(),
@@ -182,7 +182,7 @@ public final class JmxNode implements AutoCloseable {
 
     private void closeQuietly(JMXConnector open) {
         try {
-            ForeignJmx.read(() -> {
+            UntrustedJmx.callFiltered(() -> {
                 open.close();
                 return true;
             });

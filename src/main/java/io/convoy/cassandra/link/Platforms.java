@@ -3,7 +3,7 @@ package io.convoy.cassandra.link;
 import io.convoy.cassandra.model.Login;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.HostSockets;
 import io.convoy.provision.NodeDirectory;
 import java.io.IOException;
 import java.net.Socket;
@@ -33,7 +33,7 @@ public record Platforms(List<NodeDirectory> directories) {
     }
 
     /** Returns a socket factory that reaches a node's loopback ports through the platform that runs the node. */
-    ForeignSockets forwarding(Cluster cluster, String address) {
+    HostSockets forwarding(Cluster cluster, String address) {
         return port -> {
             for (NodeDirectory directory : directories) {
                 Optional<Socket> forwarded = directory.forward(cluster, address, port);

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.nodes;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeAnswers;
@@ -135,9 +135,9 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         memory.keep(new Quiet(since, now));
         return Duration.between(since, now).compareTo(LONG_ENOUGH) < 0
                 ? Outcome.waiting(
-                        "No hints left since " + DurationWords.moment(since) + "; this must stay so for a while",
+                        "No hints left since " + DurationText.formatInstant(since) + "; this must stay so for a while",
                         LOOK_AGAIN)
-                : Outcome.done("All nodes were up from " + DurationWords.moment(since) + " to "
-                        + DurationWords.moment(now) + ", and no hint for another node was left");
+                : Outcome.done("All nodes were up from " + DurationText.formatInstant(since) + " to "
+                        + DurationText.formatInstant(now) + ", and no hint for another node was left");
     }
 }

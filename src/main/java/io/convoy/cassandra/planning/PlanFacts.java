@@ -1,7 +1,7 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.preflight.ClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
@@ -36,7 +36,7 @@ public final class PlanFacts {
         facts.add(new Fact("observed", move.observed().isPresent() ? "yes" : "no", Weight.BINDING));
         all.moves().forEach(each -> target(each, facts));
         move.clientsQuiet()
-                .ifPresent(quiet -> facts.add(new Fact("clients.quiet", DurationWords.of(quiet), Weight.BINDING)));
+                .ifPresent(quiet -> facts.add(new Fact("clients.quiet", DurationText.format(quiet), Weight.BINDING)));
         move.observed().ifPresent(topology -> {
             software(move, topology, facts);
             members(move, facts);

@@ -251,7 +251,7 @@ public record DatacenterMigration(
      * the ring nor the inventory gives a size.
      */
     public ByteSize data() {
-        return new ByteSize(observed.isPresent() ? (long) (observedBytes() * share()) : inventoryBytes()).roundedUp();
+        return new ByteSize(observed.isPresent() ? (long) (observedBytes() * share()) : inventoryBytes()).roundUpToPowerOfTwo();
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.convoy.cassandra.preflight;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.ring.Topology;
@@ -183,7 +183,7 @@ final class KeyspaceChecks {
                         subject(entry.getKey()),
                         "gc_grace_seconds of " + entry.getValue()
                                 + " is shorter than the move, which is expected to take "
-                                + DurationWords.of(Duration.ofMinutes((catchUp.toSeconds() + 59) / 60))
+                                + DurationText.format(Duration.ofMinutes((catchUp.toSeconds() + 59) / 60))
                                 + " from the first write in " + move.targetName()
                                 + " to the verification. If a replica misses a deletion in this time, the deleted row"
                                 + " comes back.",

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.rebuild;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.NodeTrouble;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.inventory.model.Counted;
@@ -48,7 +48,7 @@ final class RebuildWarnings {
         String sources =
                 open.call().sources().size() == 1 ? String.join("", open.call().sources()) : "the source that hangs";
         return "Rebuild of " + open.call().target() + " has received nothing for "
-                + DurationWords.of(Duration.between(open.moved(), now)) + ", after " + new ByteSize(open.received())
+                + DurationText.format(Duration.between(open.moved(), now)) + ", after " + new ByteSize(open.received())
                 + " of " + open.call() + ", which its peers see " + state
                 + ". Cassandra cannot stop a stream: restart " + sources + ", or "
                 + open.call().target() + "; the rest is then streamed again";

@@ -81,7 +81,7 @@ final class AuditCommand {
                     .map(AuditCheckpoint::parse)
                     .toList();
             if (key != null
-                    && !read.stream().allMatch(checkpoint -> checkpoint.key().equals(key))) {
+                    && !read.stream().allMatch(checkpoint -> checkpoint.publicKey().equals(key))) {
                 throw new IllegalStateException("Not every checkpoint in " + file + " was signed with that key");
             }
             return read.stream().map(AuditCheckpoint::toString).toList();

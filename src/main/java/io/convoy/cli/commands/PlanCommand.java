@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.plans.PlanBody;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cli.client.Answers;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.UrlText;
@@ -39,7 +39,7 @@ final class PlanCommand implements Callable<Integer> {
             Column.at("what", "/title"),
             Column.by(
                     "expected",
-                    step -> DurationWords.of(
+                    step -> DurationText.format(
                             Duration.parse(step.path("expected").asText("PT0S")))),
             Column.by("undo", step -> step.path("undo").has("step") ? "yes" : "–"),
             Column.at("why", "/why").onlyWide());

@@ -1,7 +1,7 @@
 package io.convoy.cli.output;
 
 import io.convoy.api.runs.DeliveryBody;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.inventory.model.Counted;
@@ -28,10 +28,10 @@ public final class HookWords {
                 "Subscriber %s: %s since %s; %s, the last with: %s; next try at %s",
                 subscriber.receiver(),
                 Counted.of(subscriber.backlog(), "event waits", "events wait"),
-                subscriber.oldest().map(DurationWords::moment).orElse(""),
+                subscriber.oldest().map(DurationText::formatInstant).orElse(""),
                 Counted.of(subscriber.attempts(), "failed attempt"),
                 subscriber.reason(),
-                subscriber.due().map(DurationWords::moment).orElse(""));
+                subscriber.due().map(DurationText::formatInstant).orElse(""));
     }
 
     /** Describes the last webhook request of the cluster's latest run, unless the receiver agreed to it. */
@@ -50,7 +50,7 @@ public final class HookWords {
                 delivery.receiver(),
                 delivery.step().orElse(""),
                 delivery.attempt(),
-                DurationWords.moment(delivery.sentAt()),
+                DurationText.formatInstant(delivery.sentAt()),
                 delivery.verdict().orElse("no answer yet"),
                 delivery.said().isEmpty() ? "" : ", " + delivery.said());
     }

@@ -1,6 +1,6 @@
 package io.convoy.cli.output;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class Narrator implements AutoCloseable {
     public void begin(String what) {
         say(what + " …");
         long since = System.nanoTime();
-        goesOn(() -> what + ", since " + DurationWords.of(Duration.ofNanos(System.nanoTime() - since)));
+        goesOn(() -> what + ", since " + DurationText.format(Duration.ofNanos(System.nanoTime() - since)));
     }
 
     /** Sets the status that is printed from now on when there is no other output. */

@@ -1,7 +1,7 @@
 package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cli.client.Answers;
 import io.convoy.inventory.model.Counted;
 import io.convoy.plan.model.Finding;
@@ -40,6 +40,6 @@ public record PlanOutline(String fleet, List<Finding> findings, List<StepOutline
     public String describeLength() {
         Duration total =
                 steps.stream().flatMap(step -> step.expected().stream()).reduce(Duration.ZERO, Duration::plus);
-        return Counted.of(steps.size(), "step") + ", about " + DurationWords.of(total);
+        return Counted.of(steps.size(), "step") + ", about " + DurationText.format(total);
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.program.HoldView;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -28,7 +28,7 @@ public final class Times {
 
     /** Formats a timestamp with second precision, or returns an empty string if it is missing. */
     public static String second(JsonNode instant) {
-        return text(instant, DurationWords::moment);
+        return text(instant, DurationText::formatInstant);
     }
 
     private static String text(JsonNode instant, Function<Instant, String> form) {

@@ -1,6 +1,6 @@
 package io.convoy.cli.provisioning;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.cli.client.Patience;
 import io.convoy.provision.adapters.ProtocolCheck;
 import io.quarkus.runtime.configuration.ConfigUtils;
@@ -88,7 +88,7 @@ public final class ProvisionerCommand {
                         out.flush();
                     });
             boolean passed = lifecycle
-                    ? check.checkLifecycle(DurationWords.parse(wait), Clock.systemUTC(), () -> Patience.pause(POLL))
+                    ? check.checkLifecycle(DurationText.parse(wait), Clock.systemUTC(), () -> Patience.pause(POLL))
                     : check.checkLook();
             out.println("Provisioner " + name + (passed ? " passed" : " failed")
                     + (passed && !lifecycle ? "; --lifecycle also tests provide, stop and retire" : ""));

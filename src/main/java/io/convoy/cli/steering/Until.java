@@ -1,6 +1,6 @@
 package io.convoy.cli.steering;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -15,7 +15,7 @@ final class Until {
         try {
             return text.contains("-")
                     ? OffsetDateTime.parse(text).toInstant()
-                    : now.plus(DurationWords.parse(text.toLowerCase(Locale.ROOT)));
+                    : now.plus(DurationText.parse(text.toLowerCase(Locale.ROOT)));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a time with a zone: write 2027-01-31T06:00Z, 2027-01-31T06:00+01:00, or 8h",

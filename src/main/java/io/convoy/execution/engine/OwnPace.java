@@ -1,6 +1,6 @@
 package io.convoy.execution.engine;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.run.Attempt;
 import io.convoy.plan.model.PlannedStep;
 import java.time.Duration;
@@ -26,6 +26,6 @@ final class OwnPace {
     }
 
     static String words(Duration left) {
-        return "it takes longer than planned, about " + DurationWords.of(left) + " more at its own pace";
+        return "it takes longer than planned, about " + DurationText.format(left) + " more at its own pace";
     }
 }

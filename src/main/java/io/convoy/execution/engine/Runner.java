@@ -1,6 +1,6 @@
 package io.convoy.execution.engine;
 
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.guard.RunWatchers;
 import io.convoy.execution.guard.StepPrecondition;
@@ -98,7 +98,7 @@ public class Runner {
                     .orElseGet(() -> handlers.advance(work.step(), context, work.memory()));
             return watchers.addWarnings(outcome, position, context);
         } catch (RuntimeException e) {
-            if (DatabaseTrouble.in(e).isPresent()) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
                 throw e;
             }
             LOG.debugf(

@@ -1,7 +1,7 @@
 package io.convoy.execution.engine;
 
 import io.convoy.base.Digest;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Attempt.Result;
 import io.convoy.execution.run.OperatorRequest;
@@ -68,8 +68,8 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> notew
         boolean late = taken.compareTo(work.planned().limit()) > 0;
         Optional<Duration> left = late ? OwnPace.left(work.planned(), attempt, now) : Optional.empty();
         if (late && left.isEmpty()) {
-            String reason = "Step " + work.planned().id() + " has taken " + DurationWords.of(taken) + "; its limit is "
-                    + DurationWords.of(work.planned().limit()) + ". The operation continues on the cluster. Last seen: "
+            String reason = "Step " + work.planned().id() + " has taken " + DurationText.format(taken) + "; its limit is "
+                    + DurationText.format(work.planned().limit()) + ". The operation continues on the cluster. Last seen: "
                     + waiting.progress().detail() + ". Retry to keep watching, or roll back";
             Attempt ended = attempt.with(Setbacks.NONE).ended(Result.FAILED, List.of(reason), now);
             return new Settlement(at(work).gaveUp(reason), ended, Optional.of("step.limit"));
@@ -84,7 +84,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> notew
 
     /** Keeps polling a stalled step, and reports the stall only once. */
     private static Settlement stalled(ClaimedStep work, Attempt attempt, Instant until, String detail, Duration still) {
-        String reason = "No progress for " + DurationWords.of(still.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
+        String reason = "No progress for " + DurationText.format(still.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
         Optional<String> told = attempt.stalled() ? Optional.empty() : Optional.of("step.stalled");
         return new Settlement(at(work).waits(until, reason), attempt.stalling(), told);
     }

@@ -1,7 +1,7 @@
 package io.convoy.execution.latency;
 
 import io.convoy.base.RunId;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.convoy.execution.run.ClientLatency;
 import io.convoy.execution.run.LatencyProbe;
@@ -47,12 +47,12 @@ class LatencyMonitor {
             @All List<LatencyProbe> probes,
             Latencies latencies,
             InventoryStore inventory,
-            BackgroundWork background,
+            KeyedTasksFactory background,
             Clock clock) {
         this.probes = probes;
         this.latencies = latencies;
         this.inventory = inventory;
-        this.tasks = background.tasks("Sampling the client latency of run");
+        this.tasks = background.create("Sampling the client latency of run");
         this.clock = clock;
     }
 
@@ -60,8 +60,8 @@ class LatencyMonitor {
     void begin() {
         Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
         Map<RunId, Run> due = latencies.due(minute).stream().collect(Collectors.toMap(Run::id, run -> run));
-        turns.next(due.keySet(), minute, AT_ONCE - tasks.underWay().size())
-                .forEach(run -> tasks.begin(run, () -> sample(Objects.requireNonNull(due.get(run)), minute)));
+        turns.next(due.keySet(), minute, AT_ONCE - tasks.runningKeys().size())
+                .forEach(run -> tasks.submitIfIdle(run, () -> sample(Objects.requireNonNull(due.get(run)), minute)));
     }
 
     private void sample(Run run, Instant minute) {

@@ -3,7 +3,7 @@ package io.convoy.execution.lease;
 import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
 import io.convoy.base.ClusterName;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.convoy.execution.lease.LeaseKind.Job;
 import io.convoy.inventory.model.Cluster;
@@ -37,11 +37,11 @@ class LeaseMonitor {
             @All List<LeaseKind<?>> kinds,
             LeaseReconciler reconciler,
             InventoryStore inventory,
-            BackgroundWork background) {
+            KeyedTasksFactory background) {
         this.kinds = kinds;
         this.reconciler = reconciler;
         this.inventory = inventory;
-        this.tasks = background.tasks("Checking the leases of");
+        this.tasks = background.create("Checking the leases of");
     }
 
     @Scheduled(identity = "freezes", every = "{convoy.hooks.monitor-every:3s}", concurrentExecution = SKIP)
@@ -79,7 +79,7 @@ class LeaseMonitor {
                 .forEach(name -> kindsByCluster
                         .computeIfAbsent(name, unused -> new ArrayList<>())
                         .add(kind)));
-        kindsByCluster.forEach((name, leased) -> tasks.begin(new Task(job, name), () -> checkCluster(name, leased)));
+        kindsByCluster.forEach((name, leased) -> tasks.submitIfIdle(new Task(job, name), () -> checkCluster(name, leased)));
     }
 
     private void checkCluster(ClusterName name, List<LeaseKind<?>> leased) {

@@ -1,7 +1,7 @@
 package io.convoy.execution.scheduler;
 
 import io.convoy.database.DatabaseOutageReporter;
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import io.convoy.execution.triggers.AdmissionDue;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
@@ -48,9 +48,9 @@ class AdmissionNotifier {
         try {
             event.fire(new AdmissionDue());
         } catch (RuntimeException e) {
-            DatabaseTrouble.in(e)
+            DatabaseFailure.findIn(e)
                     .ifPresentOrElse(
-                            outages::lost,
+                            outages::recordFailure,
                             () -> LOG.warnf(
                                     e,
                                     "Admission could not be triggered immediately; its next"

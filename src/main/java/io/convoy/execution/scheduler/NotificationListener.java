@@ -1,6 +1,6 @@
 package io.convoy.execution.scheduler;
 
-import io.convoy.database.OwnConnection;
+import io.convoy.database.DedicatedConnections;
 import io.convoy.execution.triggers.InstanceNotifier;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -55,7 +55,7 @@ class NotificationListener {
     }
 
     private void listen() throws SQLException {
-        Connection connection = OwnConnection.of(database);
+        Connection connection = DedicatedConnections.open(database);
         try (Statement statement = connection.createStatement()) {
             statement.execute("listen " + InstanceNotifier.CHANNEL);
             scheduler.signal();
@@ -67,7 +67,7 @@ class NotificationListener {
                 statement.execute("select 1");
             }
         } finally {
-            OwnConnection.end(connection);
+            DedicatedConnections.discard(connection);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.execution.scheduler;
 
 import io.convoy.database.DatabaseOutageReporter;
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import io.quarkus.scheduler.FailedExecution;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -20,7 +20,7 @@ class RecurringJobFailureLogger {
     }
 
     void onFailure(@Observes FailedExecution execution) {
-        DatabaseTrouble.in(execution.getException()).ifPresentOrElse(outages::lost, () -> logFailure(execution));
+        DatabaseFailure.findIn(execution.getException()).ifPresentOrElse(outages::recordFailure, () -> logFailure(execution));
     }
 
     private static void logFailure(FailedExecution execution) {

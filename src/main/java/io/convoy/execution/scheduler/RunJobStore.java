@@ -1,6 +1,6 @@
 package io.convoy.execution.scheduler;
 
-import io.convoy.database.Parameters;
+import io.convoy.database.PreparedStatements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -106,7 +106,7 @@ final class RunJobStore extends FastFailoverJobStore {
     private PreparedStatement prepareForLostFirings(Connection connection, String sql, String[] executingIds)
             throws SQLException {
         long firedBefore = System.currentTimeMillis() - MIN_AGE_OF_LOST_FIRING.toMillis();
-        return Parameters.prepare(connection, sql, firedBefore, getInstanceId(), executingIds);
+        return PreparedStatements.prepare(connection, sql, firedBefore, getInstanceId(), executingIds);
     }
 
     /** Quartz unblocks a released trigger even while another instance executes its job, which would start a second poll. */

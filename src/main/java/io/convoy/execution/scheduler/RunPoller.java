@@ -28,12 +28,12 @@ class RunPoller {
         this.triggers = triggers;
         this.outages = outages;
         this.clock = clock;
-        this.polls = new KeyedTasks<>("Polling run", Runnable::run, outages::lost);
+        this.polls = new KeyedTasks<>("Polling run", Runnable::run, outages::recordFailure);
     }
 
     /** If this instance was taken for failed, it may still be polling the same run; the new poll then waits for that one. */
     void poll(FiredTrigger trigger) {
-        polls.follow(trigger.run(), () -> advance(trigger)).join();
+        polls.submitAfterCurrent(trigger.run(), () -> advance(trigger)).join();
     }
 
     private void advance(FiredTrigger trigger) {
@@ -43,7 +43,7 @@ class RunPoller {
         try {
             runner.advance(trigger);
             isRecorded = true;
-            outages.written();
+            outages.recordSuccessfulWrite();
         } finally {
             context.terminate();
             if (!isRecorded) {
@@ -54,7 +54,7 @@ class RunPoller {
 
     private void postpone(RunId run) {
         try {
-            triggers.postpone(run, clock.instant().plus(outages.lookAgainAfter()));
+            triggers.postpone(run, clock.instant().plus(outages.retryDelay()));
         } catch (RuntimeException e) {
             LOG.debugf(e, "The retry of run %s cannot be postponed; its trigger fires when the database is back", run);
         }

@@ -2,8 +2,8 @@ package io.convoy.execution.scheduler;
 
 import io.convoy.database.DatabaseClock;
 import io.convoy.database.DatabaseOutageReporter;
-import io.convoy.database.DatabaseTrouble;
-import io.convoy.database.OwnConnection;
+import io.convoy.database.DatabaseFailure;
+import io.convoy.database.DedicatedConnections;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -83,21 +83,21 @@ class SchedulerSupervisor {
 
     private void superviseUntilFailure() {
         try {
-            Connection connection = OwnConnection.of(database);
+            Connection connection = DedicatedConnections.open(database);
             try {
-                outages.written();
+                outages.recordSuccessfulWrite();
                 do {
                     supervise(connection);
                 } while (thread.sleep(INTERVAL));
             } finally {
-                OwnConnection.end(connection);
+                DedicatedConnections.discard(connection);
             }
         } catch (SQLException e) {
-            outages.lost(new DatabaseTrouble(e));
+            outages.recordFailure(new DatabaseFailure(e));
         } catch (RuntimeException e) {
-            DatabaseTrouble.in(e)
+            DatabaseFailure.findIn(e)
                     .ifPresentOrElse(
-                            outages::lost,
+                            outages::recordFailure,
                             () -> LOG.error("The schedulers could not be checked; Convoy tries again", e));
         }
     }
@@ -108,12 +108,12 @@ class SchedulerSupervisor {
         try (PreparedStatement statement = connection.prepareStatement(STATUS);
                 ResultSet row = statement.executeQuery()) {
             row.next();
-            clock.compare(row.getObject(1, OffsetDateTime.class).toInstant(), askedNanos);
+            clock.synchronize(row.getObject(1, OffsetDateTime.class).toInstant(), askedNanos);
             isOlderReleaseAlive = row.getBoolean(2);
         }
-        outages.review();
+        outages.clearIfRecovered();
         legacyQueue.setActive(isOlderReleaseAlive);
-        if (standbySwitch.update(clock.machineAhead(), isOlderReleaseAlive)) {
+        if (standbySwitch.update(clock.localClockOffset(), isOlderReleaseAlive)) {
             maintainTriggers(activeCycles++);
         }
     }

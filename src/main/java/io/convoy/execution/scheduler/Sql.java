@@ -1,7 +1,7 @@
 package io.convoy.execution.scheduler;
 
 import io.convoy.base.RunId;
-import io.convoy.database.Parameters;
+import io.convoy.database.PreparedStatements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -21,7 +21,7 @@ record Sql(DataSource database) {
 
     <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters) {
         try (Connection connection = database.getConnection();
-                PreparedStatement statement = Parameters.prepare(connection, sql, parameters);
+                PreparedStatement statement = PreparedStatements.prepare(connection, sql, parameters);
                 ResultSet rows = statement.executeQuery()) {
             List<T> result = new ArrayList<>();
             while (rows.next()) {
@@ -44,7 +44,7 @@ record Sql(DataSource database) {
 
     void execute(String sql, Object... parameters) {
         try (Connection connection = database.getConnection();
-                PreparedStatement statement = Parameters.prepare(connection, sql, parameters)) {
+                PreparedStatement statement = PreparedStatements.prepare(connection, sql, parameters)) {
             statement.execute();
         } catch (SQLException e) {
             throw new IllegalStateException("The schedule of runs cannot be written", e);

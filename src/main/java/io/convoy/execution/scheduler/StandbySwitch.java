@@ -1,6 +1,6 @@
 package io.convoy.execution.scheduler;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import java.time.Duration;
 import org.jboss.logging.Logger;
 
@@ -62,7 +62,7 @@ final class StandbySwitch {
             LOG.errorf(
                     "This machine's clock differs from the database's by %s: correct it. Until then only other"
                             + " instances poll runs and run admission and monitors",
-                    DurationWords.of(clockOffset.abs()));
+                    DurationText.format(clockOffset.abs()));
         } else if (next == Mode.OLDER_RELEASE_ALIVE) {
             LOG.info("An instance of an older release drives the runs. This instance takes over when the last one"
                     + " has stopped");

@@ -1,8 +1,8 @@
 package io.convoy.execution.store;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /** Runs and their attempts in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
-public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, UnreadableRows {
+public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, UnreadableRowSource {
 
     private static final String ACTIVE = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
 
@@ -90,16 +90,16 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     }
 
     @Override
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         return sifted(list(ACTIVE)).unreadable();
     }
 
     private static List<Run> read(List<RunRow> rows) {
-        return sifted(rows).read();
+        return sifted(rows).values();
     }
 
-    private static Sifted<Run> sifted(List<RunRow> rows) {
-        return Sifted.of("run", rows.stream(), row -> row.cluster + "/" + row.id, RunRow::run);
+    private static PartialReadResult<Run> sifted(List<RunRow> rows) {
+        return PartialReadResult.readRows("run", rows.stream(), row -> row.cluster + "/" + row.id, RunRow::run);
     }
 
     public Optional<Run> activeRun(ClusterName cluster) {

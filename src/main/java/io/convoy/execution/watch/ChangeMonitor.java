@@ -1,7 +1,7 @@
 package io.convoy.execution.watch;
 
 import io.convoy.base.RunId;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -19,19 +19,19 @@ class ChangeMonitor {
     private final Clock clock;
 
     ChangeMonitor(
-            ChangeLedger ledger, ChangeLook look, WatchSettings settings, BackgroundWork background, Clock clock) {
+            ChangeLedger ledger, ChangeLook look, WatchSettings settings, KeyedTasksFactory background, Clock clock) {
         this.ledger = ledger;
         this.look = look;
         this.settings = settings;
-        this.tasks = background.tasks("Checking for changes made outside Convoy to the cluster of run");
+        this.tasks = background.create("Checking for changes made outside Convoy to the cluster of run");
         this.clock = clock;
     }
 
     @Scheduled(identity = "foreign-changes", every = "2s", concurrentExecution = ConcurrentExecution.SKIP)
     void begin() {
-        int free = settings.looksAtOnce() - tasks.underWay().size();
+        int free = settings.looksAtOnce() - tasks.runningKeys().size();
         if (free > 0) {
-            ledger.take(free, clock.instant()).forEach(run -> tasks.begin(run, () -> look.take(run)));
+            ledger.take(free, clock.instant()).forEach(run -> tasks.submitIfIdle(run, () -> look.take(run)));
         }
     }
 }

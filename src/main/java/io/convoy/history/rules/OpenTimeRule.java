@@ -1,6 +1,6 @@
 package io.convoy.history.rules;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.history.past.Act;
 import io.convoy.history.past.Grace;
 import io.convoy.history.past.RunThen;
@@ -62,7 +62,7 @@ final class OpenTimeRule implements Rule {
         return closed
                 .filter(why -> times.closed(decided, length).isPresent())
                 .map(why ->
-                        does + (length.isZero() ? " " : ", which may take " + DurationWords.of(length) + ", ") + why)
+                        does + (length.isZero() ? " " : ", which may take " + DurationText.format(length) + ", ") + why)
                 .stream()
                 .toList();
     }

@@ -1,6 +1,6 @@
 package io.convoy.history.rules;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.history.past.Act;
 import io.convoy.history.past.ClusterThen;
 import io.convoy.history.past.Grace;
@@ -44,7 +44,7 @@ final class PilotRule implements Rule {
                         .isEmpty())
                 .map(pilot -> "starts although " + pilot + ", a pilot of wave " + wave.name() + ", "
                         + settledSince(past, pilot)
-                                .map(since -> "soaks until " + DurationWords.moment(since.plus(wave.clusterSoak())))
+                                .map(since -> "soaks until " + DurationText.formatInstant(since.plus(wave.clusterSoak())))
                                 .orElse("has not ended"))
                 .toList();
     }

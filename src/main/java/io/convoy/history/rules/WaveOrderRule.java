@@ -1,6 +1,6 @@
 package io.convoy.history.rules;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.history.past.Act;
 import io.convoy.history.past.ClusterThen;
 import io.convoy.history.past.Grace;
@@ -47,7 +47,7 @@ final class WaveOrderRule implements Rule {
     private static String words(WaveThen first, ClusterThen cluster) {
         Optional<Instant> since = cluster.settledSince();
         Duration soak = first.soak();
-        return since.map(end -> "wave " + first.name() + " soaks until " + DurationWords.moment(end.plus(soak)) + ": "
+        return since.map(end -> "wave " + first.name() + " soaks until " + DurationText.formatInstant(end.plus(soak)) + ": "
                         + cluster.name() + " ended " + end)
                 .orElse(cluster.name() + " of wave " + first.name() + ", which comes first, has not ended");
     }

@@ -1,6 +1,6 @@
 package io.convoy.hooks.delivery;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.hooks.delivery.HookReply.Answered;
 import io.convoy.hooks.delivery.HookReply.NoAnswer;
 import java.io.IOException;
@@ -83,7 +83,7 @@ final class HookClient {
     }
 
     private NoAnswer tooLate() {
-        return new NoAnswer("no answer within " + DurationWords.of(patience));
+        return new NoAnswer("no answer within " + DurationText.format(patience));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.convoy.hooks.delivery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.hooks.delivery.HookReply.Answered;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class RetryAfter {
             if (text.matches("\\d{1,9}")) {
                 return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
             }
-            return Optional.of(text.contains(",") ? until(text, now) : DurationWords.parse(text));
+            return Optional.of(text.contains(",") ? until(text, now) : DurationText.parse(text));
         } catch (DateTimeException | IllegalArgumentException e) {
             return Optional.empty();
         }

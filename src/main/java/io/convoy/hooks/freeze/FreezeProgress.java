@@ -1,6 +1,6 @@
 package io.convoy.hooks.freeze;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.inventory.model.Counted;
 import java.util.List;
@@ -30,7 +30,7 @@ public sealed interface FreezeProgress {
         }
 
         private static String describe(Permit permit) {
-            return permit.holder() + " until " + DurationWords.moment(permit.expiresAt()) + " for '" + permit.purpose()
+            return permit.holder() + " until " + DurationText.formatInstant(permit.expiresAt()) + " for '" + permit.purpose()
                     + "'";
         }
     }

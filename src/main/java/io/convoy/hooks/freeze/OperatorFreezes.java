@@ -2,7 +2,7 @@ package io.convoy.hooks.freeze;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.hooks.permits.ClusterLock;
@@ -100,7 +100,7 @@ public class OperatorFreezes {
             throw Refusal.invalidAt(
                     "/until",
                     "A freeze must end in the future and within " + LONGEST.toDays() + " days (it is now "
-                            + DurationWords.moment(now) + "). Set it again to extend it");
+                            + DurationText.formatInstant(now) + "). Set it again to extend it");
         }
     }
 

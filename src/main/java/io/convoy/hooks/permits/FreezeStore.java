@@ -1,8 +1,8 @@
 package io.convoy.hooks.permits;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.ClusterName;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Stores runs' schema freezes in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
-public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRows {
+public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRowSource {
 
     /** One query covers operators' freezes too, because it runs up to fifty times a second. */
     private static final String STAMPS = """
@@ -35,7 +35,7 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
     }
 
     public List<SchemaFreeze> all() {
-        return sifted().read();
+        return sifted().values();
     }
 
     /** Returns a token for each frozen cluster that changes whenever one of its freezes changes. */
@@ -48,12 +48,12 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
     }
 
     @Override
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         return sifted().unreadable();
     }
 
-    private Sifted<SchemaFreeze> sifted() {
-        return Sifted.of("freeze", list("order by cluster").stream(), row -> row.cluster, FreezeRow::freeze);
+    private PartialReadResult<SchemaFreeze> sifted() {
+        return PartialReadResult.readRows("freeze", list("order by cluster").stream(), row -> row.cluster, FreezeRow::freeze);
     }
 
     public void insert(SchemaFreeze freeze) {

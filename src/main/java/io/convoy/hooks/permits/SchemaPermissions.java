@@ -1,7 +1,7 @@
 package io.convoy.hooks.permits;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.hooks.delivery.HooksConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -49,11 +49,11 @@ public class SchemaPermissions {
     }
 
     private static String describe(SchemaFreeze freeze) {
-        return "Schema changes are frozen since " + DurationWords.moment(freeze.requestedAt()) + ": " + freeze.reason();
+        return "Schema changes are frozen since " + DurationText.formatInstant(freeze.requestedAt()) + ": " + freeze.reason();
     }
 
     private static String describe(OperatorFreeze freeze) {
-        return "An operator has frozen schema changes until " + DurationWords.moment(freeze.until()) + ": "
+        return "An operator has frozen schema changes until " + DurationText.formatInstant(freeze.until()) + ": "
                 + freeze.reason();
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.hooks.permits;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -164,8 +164,8 @@ public class SchemaPermits {
         if (timeToLive.compareTo(SHORTEST) < 0 || timeToLive.compareTo(LONGEST) > 0) {
             throw Refusal.invalidAt(
                     "/ttl",
-                    "A permit lasts from " + DurationWords.of(SHORTEST) + " to " + DurationWords.of(LONGEST) + ", not "
-                            + DurationWords.of(timeToLive)
+                    "A permit lasts from " + DurationText.format(SHORTEST) + " to " + DurationText.format(LONGEST) + ", not "
+                            + DurationText.format(timeToLive)
                             + ": ask for the time that one drop takes, and renew the permit if needed");
         }
     }

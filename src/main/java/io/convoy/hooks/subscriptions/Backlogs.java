@@ -40,13 +40,13 @@ class Backlogs {
 
     private List<Instant> waiting(HookSubscription subscription, long position) {
         List<Instant> waiting = new ArrayList<>();
-        List<AuditEntry> page = audit.list(position, AuditLog.MOST_LISTED, Optional.empty());
+        List<AuditEntry> page = audit.listEntries(position, AuditLog.MAX_PAGE_SIZE, Optional.empty());
         while (!page.isEmpty() && waiting.size() < SubscriberReport.MOST_COUNTED) {
             for (AuditEntry entry : page) {
                 AuditedEvents.of(entry, subscription)
                         .forEach(event -> waiting.add(entry.act().at()));
             }
-            page = audit.list(page.get(page.size() - 1).sequence(), AuditLog.MOST_LISTED, Optional.empty());
+            page = audit.listEntries(page.get(page.size() - 1).sequence(), AuditLog.MAX_PAGE_SIZE, Optional.empty());
         }
         return waiting.subList(0, Math.min(waiting.size(), SubscriberReport.MOST_COUNTED));
     }

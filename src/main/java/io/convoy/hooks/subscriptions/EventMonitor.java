@@ -1,7 +1,7 @@
 package io.convoy.hooks.subscriptions;
 
 import io.convoy.base.SecretReference;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -20,11 +20,11 @@ class EventMonitor {
     private final KeyedTasks<SecretReference> tasks;
 
     EventMonitor(
-            Subscribers subscribers, EventCourier courier, ForbiddenSubscribers forbidden, BackgroundWork background) {
+            Subscribers subscribers, EventCourier courier, ForbiddenSubscribers forbidden, KeyedTasksFactory background) {
         this.subscribers = subscribers;
         this.courier = courier;
         this.forbidden = forbidden;
-        this.tasks = background.tasks("Sending events to subscriber");
+        this.tasks = background.create("Sending events to subscriber");
     }
 
     @Scheduled(
@@ -33,6 +33,6 @@ class EventMonitor {
             concurrentExecution = ConcurrentExecution.SKIP)
     void deliver() {
         forbidden.logOnce();
-        subscribers.subscriptions().forEach(each -> tasks.begin(each.url(), () -> courier.deliver(each)));
+        subscribers.subscriptions().forEach(each -> tasks.submitIfIdle(each.url(), () -> courier.deliver(each)));
     }
 }

@@ -32,7 +32,7 @@ public class ForbiddenSubscribers {
                     .forEach(reference -> problems.putIfAbsent(
                             subscription.url().value(),
                             "Subscriber " + subscription.url() + " gets no events, because this server may not read "
-                                    + reference + ": " + reference.describeAllowance()
+                                    + reference + ": " + reference.describeHowToAllow()
                                     + ", and restart. Its events wait meanwhile"));
         }
         return problems;

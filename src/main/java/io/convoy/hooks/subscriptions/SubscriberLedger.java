@@ -64,7 +64,7 @@ class SubscriberLedger {
     }
 
     private Optional<Claim> next(HookSubscription subscription, SubscriberRow row, Instant now) {
-        List<AuditEntry> page = audit.list(row.position, PAGE, Optional.empty());
+        List<AuditEntry> page = audit.listEntries(row.position, PAGE, Optional.empty());
         for (AuditEntry entry : page) {
             List<HookEvent> events = AuditedEvents.of(entry, subscription);
             if (!events.isEmpty()) {

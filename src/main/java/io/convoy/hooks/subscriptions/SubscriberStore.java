@@ -1,7 +1,7 @@
 package io.convoy.hooks.subscriptions;
 
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.SecretReference;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Stores each subscriber's position in the audit log in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
-class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, UnreadableRows {
+class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, UnreadableRowSource {
 
     private static final String BEGIN = """
             insert into hook_subscriber (receiver, position, attempts, due_at, reason, version)
@@ -34,7 +34,7 @@ class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, U
      * secret, so it is masked unless it is a short plain name.
      */
     @Override
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         return getEntityManager()
                 .createQuery("select receiver from SubscriberRow order by receiver", String.class)
                 .getResultStream()

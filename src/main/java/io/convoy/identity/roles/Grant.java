@@ -4,10 +4,10 @@ package io.convoy.identity.roles;
 public record Grant(Role role, Scope scope) {
 
     public static Grant parse(String text) {
-        int at = text.indexOf('@');
-        return at < 0
+        int separatorIndex = text.indexOf('@');
+        return separatorIndex < 0
                 ? new Grant(Role.parse(text), Scope.EVERYTHING)
-                : new Grant(Role.parse(text.substring(0, at)), new Scope(text.substring(at + 1)));
+                : new Grant(Role.parse(text.substring(0, separatorIndex)), new Scope(text.substring(separatorIndex + 1)));
     }
 
     @Override

@@ -16,20 +16,20 @@ public record Grants(List<Grant> all) {
         return new Grants(texts.stream().map(Grant::parse).toList());
     }
 
-    public boolean allow(Permission permission, Place place) {
-        return scopes(permission).stream().anyMatch(scope -> scope.covers(place));
+    public boolean allows(Permission permission, FleetLocation location) {
+        return findScopes(permission).stream().anyMatch(scope -> scope.covers(location));
     }
 
     /**
      * Returns whether any grant covers the location. Callers without such a grant are answered as if nothing existed
      * there.
      */
-    public boolean reach(Place place) {
-        return all.stream().anyMatch(grant -> grant.scope().covers(place));
+    public boolean canSee(FleetLocation location) {
+        return all.stream().anyMatch(grant -> grant.scope().covers(location));
     }
 
     /** Returns the scopes in which the caller has the permission; empty if the caller has it nowhere. */
-    public List<Scope> scopes(Permission permission) {
+    public List<Scope> findScopes(Permission permission) {
         return all.stream()
                 .filter(grant -> grant.role().allows(permission))
                 .map(Grant::scope)

@@ -29,11 +29,11 @@ public enum Permission {
     TOKEN_MANAGE("token.manage", "create, rotate and revoke tokens");
 
     private final String word;
-    private final String meaning;
+    private final String description;
 
-    Permission(String word, String meaning) {
+    Permission(String word, String description) {
         this.word = word;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     public String word() {
@@ -41,8 +41,8 @@ public enum Permission {
     }
 
     /** Returns a description of the action that completes the phrase "the caller may". */
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 
     @Override

@@ -8,19 +8,19 @@ import java.util.regex.Pattern;
  */
 public record Scope(String value) {
 
-    private static final Pattern FORM = Pattern.compile("\\*|(tenant|environment|wave):[^\\p{Cntrl}]{1,100}");
+    private static final Pattern SYNTAX = Pattern.compile("\\*|(tenant|environment|wave):[^\\p{Cntrl}]{1,100}");
 
     public static final Scope EVERYTHING = new Scope("*");
 
     public Scope {
-        if (!FORM.matcher(value).matches()) {
+        if (!SYNTAX.matcher(value).matches()) {
             throw new IllegalArgumentException(
                     "A role is bound to *, tenant:NAME, environment:NAME or wave:NAME, as in operator@environment:staging");
         }
     }
 
-    boolean covers(Place place) {
-        return equals(EVERYTHING) || place.parts().contains(value);
+    boolean covers(FleetLocation location) {
+        return equals(EVERYTHING) || location.scopes().contains(value);
     }
 
     @Override

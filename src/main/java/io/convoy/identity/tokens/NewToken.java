@@ -1,6 +1,6 @@
 package io.convoy.identity.tokens;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Grants;
 import java.time.Instant;
@@ -17,7 +17,7 @@ public record NewToken(String name, Grants grants, Optional<Instant> expiresAt) 
 
     public static NewToken of(String name, List<String> roles, Optional<Instant> expiresAt) {
         if (!ActorNames.isValid(name)) {
-            throw Refusal.invalidAt("/name", "Say who gets the token: " + ActorNames.FORM);
+            throw Refusal.invalidAt("/name", "Say who gets the token: " + ActorNames.SYNTAX_DESCRIPTION);
         }
         if (roles.isEmpty()) {
             throw Refusal.invalidAt("/roles", "Say what the token is for: at least one role, such as viewer");
@@ -29,10 +29,10 @@ public record NewToken(String name, Grants grants, Optional<Instant> expiresAt) 
         }
     }
 
-    void check(Instant now) {
+    void requireNotExpired(Instant now) {
         if (expiresAt.isPresent() && !expiresAt.get().isAfter(now)) {
             throw Refusal.invalidAt(
-                    "/expiresAt", "The token would already have expired: it is now " + DurationWords.moment(now));
+                    "/expiresAt", "The token would already have expired: it is now " + DurationText.formatInstant(now));
         }
     }
 }

@@ -28,7 +28,7 @@ public record Token(
     }
 
     /** Returns the token's holder. Its actor names both the user and the token, so that the audit record shows both. */
-    Holder holder() {
-        return new Holder(Actor.withToken(name, id), grants);
+    TokenHolder holder() {
+        return new TokenHolder(Actor.withToken(name, id), grants);
     }
 }

@@ -12,37 +12,37 @@ public class TokenHolders {
 
     private final Optional<TokensFile> file;
     private final boolean required;
-    private final Tokens made;
+    private final TokenService storedTokens;
 
-    TokenHolders(TokensConfig config, Tokens made) {
+    TokenHolders(TokensConfig config, TokenService storedTokens) {
         this.file = config.file().map(TokensFile::read);
         this.required = config.required() || file.isPresent();
-        this.made = made;
+        this.storedTokens = storedTokens;
     }
 
     /** Returns whether every request needs a token. */
-    public boolean areRequired() {
+    public boolean isTokenRequired() {
         return required;
     }
 
     /** Looks the token up in the tokens file only, without a database query. */
-    public Optional<Holder> inFile(String token) {
-        return file.flatMap(tokens -> tokens.holderOf(token));
+    public Optional<TokenHolder> findInFile(String token) {
+        return file.flatMap(tokens -> tokens.findHolder(token));
     }
 
-    public Optional<Holder> of(String token) {
-        return inFile(token).or(() -> TokenText.parse(token).flatMap(made::holderOf));
+    public Optional<TokenHolder> findHolder(String token) {
+        return findInFile(token).or(() -> TokenText.parse(token).flatMap(storedTokens::findHolder));
     }
 
     /** Returns the holder of the token with the given hex-encoded SHA-256 hash. */
-    Optional<Holder> ofHash(String hash) {
-        return file.flatMap(tokens -> tokens.holderOfHash(HexFormat.of().parseHex(hash)))
-                .or(() -> made.holderOfHash(hash));
+    Optional<TokenHolder> findByHash(String hash) {
+        return file.flatMap(tokens -> tokens.findHolderByHash(HexFormat.of().parseHex(hash)))
+                .or(() -> storedTokens.findHolderByHash(hash));
     }
 
     /** Returns the holders of all currently valid tokens. */
-    public List<Holder> all() {
-        return Stream.concat(file.stream().flatMap(tokens -> tokens.holders().stream()), made.holders().stream())
+    public List<TokenHolder> listHolders() {
+        return Stream.concat(file.stream().flatMap(tokens -> tokens.holders().stream()), storedTokens.listHolders().stream())
                 .toList();
     }
 }

@@ -54,7 +54,7 @@ class TokenRow {
         expiresAt = token.expiresAt().orElse(null);
     }
 
-    Token token() {
+    Token toToken() {
         return new Token(
                 id,
                 name,

@@ -19,8 +19,8 @@ public final class TokenText {
     /** The prefix that distinguishes Convoy's tokens from those of other systems. */
     public static final String PREFIX = "convoy_";
 
-    private static final Pattern FORM = Pattern.compile(PREFIX + "([0-9a-f]{10})_[0-9a-f]{56}");
-    private static final int CHECKSUM = 8;
+    private static final Pattern SYNTAX = Pattern.compile(PREFIX + "([0-9a-f]{10})_[0-9a-f]{56}");
+    private static final int CHECKSUM_LENGTH = 8;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final String id;
@@ -32,20 +32,20 @@ public final class TokenText {
     }
 
     static String newId() {
-        return random(5);
+        return randomHex(5);
     }
 
-    static TokenText of(String id) {
-        String text = PREFIX + id + "_" + random(24);
-        return new TokenText(id, text + checksum(text));
+    static TokenText generateForId(String id) {
+        String text = PREFIX + id + "_" + randomHex(24);
+        return new TokenText(id, text + computeChecksum(text));
     }
 
     /** Parses a token; returns empty if its syntax or checksum is wrong. */
     public static Optional<TokenText> parse(String text) {
-        Matcher parts = FORM.matcher(text);
-        int end = text.length() - CHECKSUM;
-        return parts.matches() && checksum(text.substring(0, end)).equals(text.substring(end))
-                ? Optional.of(new TokenText(parts.group(1), text))
+        Matcher matcher = SYNTAX.matcher(text);
+        int checksumStart = text.length() - CHECKSUM_LENGTH;
+        return matcher.matches() && computeChecksum(text.substring(0, checksumStart)).equals(text.substring(checksumStart))
+                ? Optional.of(new TokenText(matcher.group(1), text))
                 : Optional.empty();
     }
 
@@ -59,15 +59,15 @@ public final class TokenText {
     }
 
     String hash() {
-        return HexFormat.of().formatHex(hash(secret));
+        return HexFormat.of().formatHex(sha256(secret));
     }
 
     /** Compares this token's hash with a stored one in constant time, to prevent timing attacks. */
-    boolean hasHash(String known) {
-        return MessageDigest.isEqual(HexFormat.of().parseHex(known), hash(secret));
+    boolean hasHash(String storedHash) {
+        return MessageDigest.isEqual(HexFormat.of().parseHex(storedHash), sha256(secret));
     }
 
-    static byte[] hash(String token) {
+    static byte[] sha256(String token) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
@@ -75,16 +75,16 @@ public final class TokenText {
         }
     }
 
-    private static String random(int bytes) {
-        byte[] random = new byte[bytes];
-        RANDOM.nextBytes(random);
-        return HexFormat.of().formatHex(random);
+    private static String randomHex(int byteCount) {
+        byte[] randomBytes = new byte[byteCount];
+        RANDOM.nextBytes(randomBytes);
+        return HexFormat.of().formatHex(randomBytes);
     }
 
-    private static String checksum(String text) {
-        CRC32 sum = new CRC32();
-        sum.update(text.getBytes(StandardCharsets.US_ASCII));
-        return HexFormat.of().toHexDigits((int) sum.getValue());
+    private static String computeChecksum(String text) {
+        CRC32 crc = new CRC32();
+        crc.update(text.getBytes(StandardCharsets.US_ASCII));
+        return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
     @Override

@@ -20,24 +20,24 @@ import java.util.Set;
  */
 final class TokensFile {
 
-    private static final int SHORTEST = 16;
+    private static final int MIN_TOKEN_LENGTH = 16;
 
-    private final Map<Holder, byte[]> hashes;
+    private final Map<TokenHolder, byte[]> hashes;
 
-    private TokensFile(Map<Holder, byte[]> hashes) {
+    private TokensFile(Map<TokenHolder, byte[]> hashes) {
         this.hashes = hashes;
     }
 
     static TokensFile read(Path file) {
         try {
-            refuseReadable(file);
+            requireNotWorldReadable(file);
             return of(Files.readAllLines(file), file.toString());
         } catch (IOException e) {
             throw new UncheckedIOException("The tokens file " + file + " cannot be read", e);
         }
     }
 
-    private static void refuseReadable(Path file) throws IOException {
+    private static void requireNotWorldReadable(Path file) throws IOException {
         if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
             throw new IllegalStateException("Every user of this machine can read the tokens in " + file
                     + ": run chmod 600 " + file + ", then rotate the tokens");
@@ -45,11 +45,11 @@ final class TokensFile {
     }
 
     static TokensFile of(List<String> lines, String source) {
-        Map<Holder, byte[]> hashes = new LinkedHashMap<>();
+        Map<TokenHolder, byte[]> hashes = new LinkedHashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             if (!line.isEmpty() && !line.startsWith("#")) {
-                add(hashes, line, source + ", line " + (i + 1));
+                addLine(hashes, line, source + ", line " + (i + 1));
             }
         }
         if (hashes.isEmpty()) {
@@ -59,48 +59,48 @@ final class TokensFile {
     }
 
     /** Parses one line and adds its token. Error messages never quote the line, because it contains the token. */
-    private static void add(Map<Holder, byte[]> hashes, String line, String place) {
+    private static void addLine(Map<TokenHolder, byte[]> hashes, String line, String location) {
         int colon = line.indexOf(':');
         String name = colon < 0 ? "" : line.substring(0, colon);
-        String[] words = line.substring(colon + 1).split("\\s+");
-        if (!ActorNames.isValid(name) || words[0].length() < SHORTEST) {
-            throw new IllegalArgumentException(place + ": write name:token, the name of " + ActorNames.FORM
-                    + ", the token of at least " + SHORTEST + " characters");
+        String[] fields = line.substring(colon + 1).split("\\s+");
+        if (!ActorNames.isValid(name) || fields[0].length() < MIN_TOKEN_LENGTH) {
+            throw new IllegalArgumentException(location + ": write name:token, the name of " + ActorNames.SYNTAX_DESCRIPTION
+                    + ", the token of at least " + MIN_TOKEN_LENGTH + " characters");
         }
         Actor actor = new Actor(name);
-        if (hashes.keySet().stream().anyMatch(known -> known.actor().equals(actor))) {
-            throw new IllegalArgumentException(place + ": the name " + name + " is already used");
+        if (hashes.keySet().stream().anyMatch(holder -> holder.actor().equals(actor))) {
+            throw new IllegalArgumentException(location + ": the name " + name + " is already used");
         }
-        hashes.put(new Holder(actor, grants(List.of(words).subList(1, words.length), place)), TokenText.hash(words[0]));
+        hashes.put(new TokenHolder(actor, parseGrants(List.of(fields).subList(1, fields.length), location)), TokenText.sha256(fields[0]));
     }
 
     /**
      * Parses a line's roles. A line without roles grants full access, for compatibility with files that predate roles.
      */
-    private static Grants grants(List<String> roles, String place) {
+    private static Grants parseGrants(List<String> roles, String location) {
         try {
             return roles.isEmpty() ? Grants.EVERYTHING : Grants.parse(roles);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(place + ", behind the token: " + e.getMessage(), e);
+            throw new IllegalArgumentException(location + ", behind the token: " + e.getMessage(), e);
         }
     }
 
-    Set<Holder> holders() {
+    Set<TokenHolder> holders() {
         return hashes.keySet();
     }
 
     /**
      * Returns the token's holder. All entries are compared even after a match, so that the time taken reveals nothing.
      */
-    Optional<Holder> holderOf(String token) {
-        return holderOfHash(TokenText.hash(token));
+    Optional<TokenHolder> findHolder(String token) {
+        return findHolderByHash(TokenText.sha256(token));
     }
 
-    Optional<Holder> holderOfHash(byte[] hash) {
-        Optional<Holder> holder = Optional.empty();
-        for (Map.Entry<Holder, byte[]> known : hashes.entrySet()) {
-            if (MessageDigest.isEqual(known.getValue(), hash)) {
-                holder = Optional.of(known.getKey());
+    Optional<TokenHolder> findHolderByHash(byte[] hash) {
+        Optional<TokenHolder> holder = Optional.empty();
+        for (Map.Entry<TokenHolder, byte[]> entry : hashes.entrySet()) {
+            if (MessageDigest.isEqual(entry.getValue(), hash)) {
+                holder = Optional.of(entry.getKey());
             }
         }
         return holder;

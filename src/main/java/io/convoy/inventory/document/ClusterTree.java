@@ -41,7 +41,7 @@ final class ClusterTree {
         tree.put("tier", cluster.tier());
         putUnlessEmpty(tree, "owner", owner(cluster.owner()));
         putUnlessEmpty(tree, "labels", cluster.labels());
-        cluster.dataSize().ifPresent(size -> tree.put("dataSize", size.exact()));
+        cluster.dataSize().ifPresent(size -> tree.put("dataSize", size.toExactString()));
         tree.put(
                 "datacenters",
                 cluster.datacenters().stream().map(ClusterTree::datacenter).toList());
@@ -181,7 +181,7 @@ final class ClusterTree {
         if (!target.zookeeperServers().isEmpty()) {
             tree.put("zookeeperServers", texts(target.zookeeperServers()));
         }
-        target.throttle().ifPresent(throttle -> tree.put("throttle", throttle.exact()));
+        target.throttle().ifPresent(throttle -> tree.put("throttle", throttle.toExactString()));
         target.canaryTopic().ifPresent(topic -> tree.put("canaryTopic", topic));
         target.mirrorWorkers().ifPresent(workers -> tree.put("mirrorWorkers", workers));
         target.access().ifPresent(access -> tree.put("access", access(access)));

@@ -1,6 +1,6 @@
 package io.convoy.inventory.model;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -58,7 +58,7 @@ public final class Words {
 
     private static Duration duration(String text) {
         try {
-            return DurationWords.parse(text).truncatedTo(ChronoUnit.SECONDS);
+            return DurationText.parse(text).truncatedTo(ChronoUnit.SECONDS);
         } catch (IllegalArgumentException e) {
             throw unfit(text, "a number of seconds, minutes or hours, as in 90s, 5m or 1h");
         }

@@ -1,6 +1,6 @@
 package io.convoy.inventory.store;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.document.FieldChange;
@@ -58,9 +58,9 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
                         .map(cluster -> cluster.name().value())
                         .toList())
                 .values());
-        return Sifted.of(
+        return PartialReadResult.readRows(
                         "cluster", stored.stream(), row -> row.name, row -> new ClusterDocument(row.document).cluster())
-                .read()
+                .values()
                 .stream()
                 .collect(Collectors.toMap(Cluster::name, cluster -> cluster));
     }

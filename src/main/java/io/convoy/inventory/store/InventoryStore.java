@@ -1,8 +1,8 @@
 package io.convoy.inventory.store;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
@@ -21,10 +21,10 @@ import org.hibernate.jpa.HibernateHints;
 
 /**
  * Reads the imported clusters from the database. A cluster that cannot be parsed is omitted from all results and
- * reported by {@link #unreadable}.
+ * reported by {@link #findUnreadableRows}.
  */
 @ApplicationScoped
-public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>, UnreadableRows {
+public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>, UnreadableRowSource {
 
     private static final String TEXTS = "select name, fleet, document, digest, importedAt from ClusterRow";
     private static final String ALL = TEXTS + " order by name";
@@ -46,18 +46,18 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
 
     @Transactional
     public Optional<StoredCluster> stored(ClusterName name) {
-        return sifted(name).read().stream().findFirst();
+        return sifted(name).values().stream().findFirst();
     }
 
     /** Returns the stored cluster, or throws a {@code Refusal} if it does not exist or cannot be read. */
     @Transactional
     public StoredCluster get(ClusterName name) {
-        Sifted<StoredCluster> found = sifted(name);
+        PartialReadResult<StoredCluster> found = sifted(name);
         found.unreadable().forEach(one -> {
             throw Refusal.conflict("Cluster '" + name + "' is stored in a format that cannot be read (" + one.reason()
                     + "): import it again");
         });
-        return found.read().stream().findFirst().orElseThrow(() -> unknown(name.value()));
+        return found.values().stream().findFirst().orElseThrow(() -> unknown(name.value()));
     }
 
     /** Returns the "not found" error for an unknown cluster. */
@@ -74,12 +74,12 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
 
     @Transactional
     public List<StoredCluster> allStored() {
-        return sifted().read();
+        return sifted().values();
     }
 
     @Override
     @Transactional
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         long version = version();
         Unread known = unread;
         if (known.version() != version) {
@@ -89,7 +89,7 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
         return known.clusters();
     }
 
-    private Sifted<StoredCluster> sifted() {
+    private PartialReadResult<StoredCluster> sifted() {
         // Select plain values instead of entities, because Hibernate would hold every entity's document until the
         // transaction ends.
         return sifted(getEntityManager()
@@ -98,15 +98,15 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
                 .getResultStream());
     }
 
-    private Sifted<StoredCluster> sifted(ClusterName name) {
+    private PartialReadResult<StoredCluster> sifted(ClusterName name) {
         return sifted(getEntityManager()
                 .createQuery(ONE, ClusterText.class)
                 .setParameter(1, name.value())
                 .getResultStream());
     }
 
-    private Sifted<StoredCluster> sifted(Stream<ClusterText> rows) {
-        return Sifted.of("cluster", rows, ClusterText::name, this::stored);
+    private PartialReadResult<StoredCluster> sifted(Stream<ClusterText> rows) {
+        return PartialReadResult.readRows("cluster", rows, ClusterText::name, this::stored);
     }
 
     /** Returns a number that changes whenever a cluster is added, changed or removed. */

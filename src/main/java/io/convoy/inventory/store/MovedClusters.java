@@ -1,7 +1,7 @@
 package io.convoy.inventory.store;
 
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.document.ClusterDocument;
@@ -144,7 +144,7 @@ public class MovedClusters implements PanacheRepositoryBase<ClusterRow, String> 
         for (int i = 0; i < parameters.length; i++) {
             query.setParameter(i + 1, parameters[i]);
         }
-        return Sifted.of("cluster", query.getResultStream(), row -> (String) row[0], this::readMove).read().stream()
+        return PartialReadResult.readRows("cluster", query.getResultStream(), row -> (String) row[0], this::readMove).values().stream()
                 .collect(Collectors.toMap(move -> move.before().name(), move -> move));
     }
 

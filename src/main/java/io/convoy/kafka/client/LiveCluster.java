@@ -1,6 +1,6 @@
 package io.convoy.kafka.client;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.kafka.model.Assignment;
 import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.BrokerId;
@@ -194,7 +194,7 @@ public final class LiveCluster {
         } catch (ExecutionException e) {
             throw refusals.of(doing, e.getCause() == null ? e : e.getCause());
         } catch (TimeoutException e) {
-            throw new UnreachableKafkaException("Kafka gave no answer within " + DurationWords.of(patience) + " to "
+            throw new UnreachableKafkaException("Kafka gave no answer within " + DurationText.format(patience) + " to "
                     + doing + ", " + refusals.asked());
         }
     }

@@ -6,9 +6,9 @@ import io.convoy.inventory.discovery.CredentialsRoute;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.Route.Tls;
-import io.convoy.jmx.EncryptedSockets;
-import io.convoy.jmx.ForeignJmx;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.TlsSockets;
+import io.convoy.jmx.UntrustedJmx;
+import io.convoy.jmx.HostSockets;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
@@ -54,7 +54,7 @@ public final class BrokerBeans {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
 
-    private final TlsContexts contexts = new TlsContexts(reference -> reference.find(System.getenv()::get));
+    private final TlsContexts contexts = new TlsContexts(reference -> reference.findSecret(System.getenv()::get));
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Future<?>> unanswered = new ConcurrentHashMap<>();
 
@@ -109,7 +109,7 @@ public final class BrokerBeans {
                 .filter(ignored ->
                         CredentialsRoute.configured().objection(address).isEmpty())
                 .map(BrokerBeans::login);
-        return ForeignJmx.read(() -> {
+        return UntrustedJmx.callFiltered(() -> {
             try (JMXConnector connector = connect(address, jmx, login)) {
                 return question.ask(connector.getMBeanServerConnection());
             }
@@ -118,19 +118,19 @@ public final class BrokerBeans {
 
     private JMXConnector connect(String address, Jmx jmx, Optional<String[]> login) throws IOException {
         if (jmx.tls().isEmpty()) {
-            return ForeignJmx.connect(address, jmx.port(), login);
+            return UntrustedJmx.connect(address, jmx.port(), login);
         }
         Tls tls = jmx.tls().get();
-        ForeignSockets plain = ForeignSockets.to(address, CONNECT);
-        ForeignSockets encrypted = new EncryptedSockets(plain, address, contexts.of(tls), tls.checksNames());
-        return ForeignJmx.connect(address, port -> registry(port, encrypted, plain), encrypted, jmx.port(), login);
+        HostSockets plain = HostSockets.directTo(address, CONNECT);
+        HostSockets encrypted = new TlsSockets(plain, address, contexts.of(tls), tls.checksNames());
+        return UntrustedJmx.connect(address, port -> registry(port, encrypted, plain), encrypted, jmx.port(), login);
     }
 
     /**
      * Connects to the RMI registry with TLS, or else without. The JDK encrypts its registry only with {@code
      * com.sun.management.jmxremote.registry.ssl=true}.
      */
-    private static Socket registry(int port, ForeignSockets encrypted, ForeignSockets plain) throws IOException {
+    private static Socket registry(int port, HostSockets encrypted, HostSockets plain) throws IOException {
         try {
             return encrypted.open(port);
         } catch (IOException e) {

@@ -1,6 +1,6 @@
 package io.convoy.kafka.cutover;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.notes.Measurement;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class ClientMeasurements {
         return of(
                 "Clients of the old brokers at the cutover",
                 "Group members, producer ids and the old brokers' request counters (JMX), polled since "
-                        + DurationWords.moment(watch.times().begun()) + ".",
+                        + DurationText.formatInstant(watch.times().begun()) + ".",
                 watch,
                 waived,
                 List.of());

@@ -1,6 +1,6 @@
 package io.convoy.kafka.cutover;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.kafka.clients.ClientNames;
 import io.convoy.kafka.clients.ClientSample;
@@ -167,7 +167,7 @@ record ClientWatch(
         String brokers = Objection.names(sighting.brokers());
         String requested = isCurrent
                 ? " still sends requests to " + brokers
-                : " sent requests to " + brokers + ", last seen at " + DurationWords.moment(sighting.last());
+                : " sent requests to " + brokers + ", last seen at " + DurationText.formatInstant(sighting.last());
         List<String> started = listStartedDuring(name, sighting);
         return new ClientObservation(
                 name,

@@ -1,6 +1,6 @@
 package io.convoy.kafka.cutover;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Outcome;
@@ -64,7 +64,7 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         return Outcome.done(
                 "No request of a client was seen at the "
                         + Counted.of(step.brokers().size(), "broker") + " of " + step.datacenter() + " since "
-                        + DurationWords.moment(watch.times().begun()) + except,
+                        + DurationText.formatInstant(watch.times().begun()) + except,
                 "For " + watch.quiet().toSeconds() + " s, none of the "
                         + Counted.of(watch.members().firstIds().size(), "group member")
                         + " of that time was present and no producer id of that time wrote" + except,

@@ -1,6 +1,6 @@
 package io.convoy.kafka.guards;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.notes.Waiver;
@@ -69,7 +69,7 @@ final class TopicLosses {
         ends.listChangedWithin(quiet, context.now())
                 .forEach(topic -> add(
                         topic,
-                        "It was written to or created within the last " + DurationWords.of(quiet)
+                        "It was written to or created within the last " + DurationText.format(quiet)
                                 + "; further records would be lost"));
     }
 
@@ -101,7 +101,7 @@ final class TopicLosses {
     }
 
     static String describeBlindSpot(Duration quiet) {
-        return "A producer that pauses for longer than " + DurationWords.of(quiet)
+        return "A producer that pauses for longer than " + DurationText.format(quiet)
                 + ", and writes after this reading, is not seen.";
     }
 }

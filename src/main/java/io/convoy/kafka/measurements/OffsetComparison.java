@@ -1,6 +1,6 @@
 package io.convoy.kafka.measurements;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
@@ -74,7 +74,7 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
         List<String> unobserved = new ArrayList<>();
         snapshots()
                 .filter(snapshot -> !snapshot.unreadGroups().isEmpty())
-                .forEach(snapshot -> unobserved.add("Groups not read at " + DurationWords.moment(snapshot.at()) + ": "
+                .forEach(snapshot -> unobserved.add("Groups not read at " + DurationText.formatInstant(snapshot.at()) + ": "
                         + Objection.names(snapshot.unreadGroups()) + "."));
         unobserved.add("An offset that went back in one partition while the sum of its topic grew.");
         unobserved.add(
@@ -167,8 +167,8 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
 
     private String describeTimes() {
         return "Before: "
-                + before.map(snapshot -> DurationWords.moment(snapshot.at())).orElse("not measured") + ". After: "
-                + DurationWords.moment(after.at()) + ".";
+                + before.map(snapshot -> DurationText.formatInstant(snapshot.at())).orElse("not measured") + ". After: "
+                + DurationText.formatInstant(after.at()) + ".";
     }
 
     private static Stream<String> listUnreadPartitions(OffsetSnapshot snapshot) {
@@ -178,7 +178,7 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
                 .toList();
         return topics.isEmpty()
                 ? Stream.empty()
-                : Stream.of("Partitions without an answering leader at " + DurationWords.moment(snapshot.at()) + ", in "
+                : Stream.of("Partitions without an answering leader at " + DurationText.formatInstant(snapshot.at()) + ", in "
                         + Objection.names(topics) + ".");
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.run.Progress;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
@@ -60,7 +60,7 @@ record MovingProgress(int partitions, long bytes, List<Progress.Part> parts) {
      */
     static String estimate(long bytesLeft, Optional<Duration> rest) {
         return rest.filter(time -> bytesLeft > 0 && time.toSeconds() > 0)
-                .map(time -> ", about " + DurationWords.of(time) + " of copying")
+                .map(time -> ", about " + DurationText.format(time) + " of copying")
                 .orElse("");
     }
 }

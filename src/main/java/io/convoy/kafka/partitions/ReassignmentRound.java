@@ -1,6 +1,6 @@
 package io.convoy.kafka.partitions;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
@@ -65,7 +65,7 @@ record ReassignmentRound(
     Outcome awaiting(Missing missing) {
         return watched(
                 Progress.unmeasured("waits to move further partitions for brokers that are down: "
-                        + Objection.names(missing.awaited()) + "; after " + DurationWords.of(missing.forGood())
+                        + Objection.names(missing.awaited()) + "; after " + DurationText.format(missing.forGood())
                         + " it continues without them"),
                 SOON);
     }

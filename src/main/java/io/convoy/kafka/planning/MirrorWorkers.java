@@ -1,7 +1,7 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.inventory.model.Counted;
 import io.convoy.kafka.twoclusters.MirrorSettings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
@@ -60,8 +60,8 @@ record MirrorWorkers(int count, int brokers, ByteSize data) {
         return new Finding(
                 Severity.WARNING,
                 "MirrorMaker",
-                Counted.of(count, "worker") + " would copy " + data + " for " + DurationWords.of(copying()) + ", at "
+                Counted.of(count, "worker") + " would copy " + data + " for " + DurationText.format(copying()) + ", at "
                         + A_SECOND + " a second each, while producers go on writing.",
-                "Set 'mirrorWorkers: " + more.count + "' in the target: " + DurationWords.of(more.copying()) + ".");
+                "Set 'mirrorWorkers: " + more.count + "' in the target: " + DurationText.format(more.copying()) + ".");
     }
 }

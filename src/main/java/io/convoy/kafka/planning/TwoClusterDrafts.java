@@ -1,6 +1,6 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.inventory.model.Counted;
 import io.convoy.inventory.model.Target;
 import io.convoy.inventory.model.Target.Cutover;
@@ -221,7 +221,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         PER_NODE)
                 .because("Right before they stop, Convoy checks again that no topic is hidden from it,"
                         + " that none has grown for "
-                        + DurationWords.of(quietTime())
+                        + DurationText.format(quietTime())
                         + " (target.clientsQuiet), and that the last records have been read or"
                         + " copied. It cannot see a producer that writes more rarely.")
                 .notUndone("The point of no return has been passed.");

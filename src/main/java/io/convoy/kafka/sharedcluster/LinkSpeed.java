@@ -1,7 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.kafka.reassignment.CopyRates;
 import io.convoy.kafka.reassignment.CopyTime;
 import io.convoy.plan.model.Finding;
@@ -98,8 +98,8 @@ record LinkSpeed(SharedClusterMigration move) {
                         "A word to the new brokers and back takes "
                                 + way().orElseThrow().toMillis() + " ms. Old brokers send with " + SENDING + "="
                                 + buffer() + ", so each copies at most " + new ByteSize(rates().link())
-                                + " a second over that way: all partitions take about " + DurationWords.of(now)
-                                + ", instead of " + DurationWords.of(then) + ".",
+                                + " a second over that way: all partitions take about " + DurationText.format(now)
+                                + ", instead of " + DurationText.format(then) + ".",
                         "Set " + SENDING + "=-1 on the old brokers and restart them one by one before the move. New"
                                 + " brokers get the buffers that they need."));
     }

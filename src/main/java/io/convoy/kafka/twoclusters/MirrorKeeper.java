@@ -1,7 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.inventory.model.Cluster;
@@ -163,7 +163,7 @@ public class MirrorKeeper {
             restarted.put(cluster.name(), last);
         }
         String detail = "MirrorMaker's " + failure.task() + " has failed: " + failure.reason()
-                + ". Convoy restarts MirrorMaker every " + DurationWords.of(backoff) + " until it works"
+                + ". Convoy restarts MirrorMaker every " + DurationText.format(backoff) + " until it works"
                 + last.answers().stream().map(MirrorKeeper::detail).distinct().collect(Collectors.joining());
         return Trouble.of(detail, last.answers());
     }

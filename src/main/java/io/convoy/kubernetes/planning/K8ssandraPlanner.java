@@ -103,7 +103,7 @@ final class K8ssandraPlanner implements Planner {
     }
 
     private static Resource read(SecretReference file) {
-        String text = file.find(System::getenv)
+        String text = file.findSecret(System::getenv)
                 .orElseThrow(() -> new KubernetesTrouble(
                         "The template " + file + " cannot be read: check that it exists, and that convoy.secrets in the"
                                 + " server's configuration allows it",

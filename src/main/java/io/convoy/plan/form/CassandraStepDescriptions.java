@@ -5,7 +5,7 @@ import static io.convoy.plan.form.StepPhrases.codes;
 import static io.convoy.plan.form.StepPhrases.settings;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
@@ -127,7 +127,7 @@ final class CassandraStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     ProveNoClients.class,
-                    s -> "For " + DurationWords.of(s.apart()) + " no node of " + code(s.datacenter())
+                    s -> "For " + DurationText.format(s.apart()) + " no node of " + code(s.datacenter())
                             + " has counted a request for an application's table, and no client was seen connected, except for tools and waived clients"
                             + (s.allowsIdlePools().orElse(false)
                                     ? ", and idle pools of drivers that connect to all nodes."

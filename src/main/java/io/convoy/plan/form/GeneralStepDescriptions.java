@@ -5,7 +5,7 @@ import static io.convoy.plan.form.StepPhrases.code;
 import static io.convoy.plan.form.StepPhrases.codes;
 import static io.convoy.plan.form.StepPhrases.settings;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.GeneralStep.Gate;
@@ -58,7 +58,7 @@ final class GeneralStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     Pretend.class,
-                    s -> "Nothing is changed: Convoy waits for " + DurationWords.of(s.lasting()) + " instead of "
+                    s -> "Nothing is changed: Convoy waits for " + DurationText.format(s.lasting()) + " instead of "
                             + s.work() + ".",
                     noCommand(),
                     ClientImpact.NONE,

@@ -6,7 +6,7 @@ import static io.convoy.plan.form.StepPhrases.code;
 import static io.convoy.plan.form.StepPhrases.codes;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.KafkaStep.CheckPartitions;
@@ -105,7 +105,7 @@ final class KafkaStepDescriptions {
             new StepDescription<>(
                     LeaveClients.class,
                     s -> "No client was seen at the brokers " + brokers(s.brokers()) + " of " + code(s.datacenter())
-                            + ", and for " + DurationWords.of(s.quiet())
+                            + ", and for " + DurationText.format(s.quiet())
                             + " no group member or producer id from the start of this step"
                             + " was active. Or an operator has waived or confirmed the remaining clients.",
                     noCommand(),

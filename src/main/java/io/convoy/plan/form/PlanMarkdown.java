@@ -1,7 +1,7 @@
 package io.convoy.plan.form;
 
 import io.convoy.base.Digest;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.inventory.model.Counted;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
@@ -81,14 +81,14 @@ public final class PlanMarkdown {
 
     private static String told(Duration machines, Duration people) {
         return people.isZero()
-                ? DurationWords.of(machines)
-                : DurationWords.of(machines.plus(people)) + ": " + DurationWords.of(machines) + " of work, "
-                        + DurationWords.of(people) + " waiting for people";
+                ? DurationText.format(machines)
+                : DurationText.format(machines.plus(people)) + ": " + DurationText.format(machines) + " of work, "
+                        + DurationText.format(people) + " waiting for people";
     }
 
     private String pointOfNoReturn() {
         return plan.pointOfNoReturn()
-                .map(id -> "`" + id + "`, after about " + DurationWords.of(phases.expectedBefore(id)))
+                .map(id -> "`" + id + "`, after about " + DurationText.format(phases.expectedBefore(id)))
                 .orElse("none: every step can be rolled back");
     }
 

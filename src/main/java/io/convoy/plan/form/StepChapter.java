@@ -1,6 +1,6 @@
 package io.convoy.plan.form;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.plan.form.PlanDocument.Alike;
 import io.convoy.plan.form.PlanDocument.StepText;
 import java.util.ArrayList;
@@ -36,8 +36,8 @@ final class StepChapter {
     private static String told(StepText step, String why) {
         List<String> lines = new ArrayList<>(List.of("- Result: " + step.result(), "- Why: " + why));
         step.command().ifPresent(command -> lines.add("- By hand: `" + command + "`"));
-        lines.add("- Takes: about " + DurationWords.of(step.planned().expected()) + "; needs attention after "
-                + DurationWords.of(step.planned().limit()) + ".");
+        lines.add("- Takes: about " + DurationText.format(step.planned().expected()) + "; needs attention after "
+                + DurationText.format(step.planned().limit()) + ".");
         lines.add("- Undo: " + step.undone().orElse("none.") + " " + step.undoNote());
         return String.join("\n", lines);
     }
@@ -46,7 +46,7 @@ final class StepChapter {
         return "And " + steps.size() + " more like it, for the same reason:\n\n"
                 + steps.stream()
                         .map(step -> "- `" + step.id() + "` " + step.result() + command(step) + " About "
-                                + DurationWords.of(step.planned().expected()) + ".")
+                                + DurationText.format(step.planned().expected()) + ".")
                         .collect(Collectors.joining("\n"));
     }
 

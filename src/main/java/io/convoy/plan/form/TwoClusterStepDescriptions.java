@@ -5,7 +5,7 @@ import static io.convoy.plan.form.StepPhrases.brokers;
 import static io.convoy.plan.form.StepPhrases.code;
 import static io.convoy.plan.form.StepPhrases.codes;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
@@ -76,7 +76,7 @@ final class TwoClusterStepDescriptions {
             new StepDescription<>(
                     AwaitQuiet.class,
                     s -> "No record was written to " + code(s.datacenter()) + " between two checks, "
-                            + DurationWords.of(s.apart()) + " apart.",
+                            + DurationText.format(s.apart()) + " apart.",
                     s -> "kafka-get-offsets.sh" + at(s.datacenter()) + ", twice: the offsets stay the same",
                     ClientImpact.NONE,
                     new ResidualRisk(
@@ -120,7 +120,7 @@ final class TwoClusterStepDescriptions {
                             + " to continue from"
                             + (s.apart().isZero()
                                     ? "."
-                                    : ", unchanged between two checks " + DurationWords.of(s.apart()) + " apart."),
+                                    : ", unchanged between two checks " + DurationText.format(s.apart()) + " apart."),
                     s -> groups(s.source()) + "; " + groups(s.destination()),
                     new ClientImpact(
                             "Consumers are stopped from here until they start in the new cluster, for at least a minute."),

@@ -48,7 +48,7 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
                     datacenter.name(),
                     datacenter.provider() + " " + datacenter.region(),
                     machines(datacenter),
-                    free.map(ByteSize::roundedDown).map(ByteSize::toString));
+                    free.map(ByteSize::roundDownToPowerOfTwo).map(ByteSize::toString));
         }
 
         private static String machines(Datacenter datacenter) {
@@ -95,7 +95,7 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
         Map<String, ByteSize> parts = new TreeMap<>();
         data.forEach(
                 (name, size) -> parts.merge(size.bytes() > all / SMALLEST_PART ? name : OTHERS, size, ByteSize::plus));
-        parts.replaceAll((name, size) -> size.roundedUp());
+        parts.replaceAll((name, size) -> size.roundUpToPowerOfTwo());
         return parts.entrySet().stream()
                 .filter(part -> part.getValue().bytes() > 0)
                 .sorted(Map.Entry.<String, ByteSize>comparingByValue()

@@ -1,6 +1,6 @@
 package io.convoy.plan.model;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.StepId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ public record PlanPhases(List<Phase> all) {
     }
 
     private static String box(Phase phase) {
-        String label = phase.number() + ". " + phase.heading() + "<br/>" + DurationWords.of(phase.expected());
+        String label = phase.number() + ". " + phase.heading() + "<br/>" + DurationText.format(phase.expected());
         return "p" + phase.number() + (phase.isPointOfNoReturn() ? "{{\"" + label + "\"}}" : "[\"" + label + "\"]");
     }
 

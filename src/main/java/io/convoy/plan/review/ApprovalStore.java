@@ -1,6 +1,6 @@
 package io.convoy.plan.review;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
@@ -27,7 +27,7 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
 
     Map<ClusterName, Approval> standing() {
         List<ApprovalRow> rows = list("withdrawnAt is null");
-        return Sifted.of("approval", rows.stream(), row -> row.cluster, ApprovalRow::approval).read().stream()
+        return PartialReadResult.readRows("approval", rows.stream(), row -> row.cluster, ApprovalRow::approval).values().stream()
                 .collect(Collectors.toMap(Approval::cluster, Function.identity()));
     }
 

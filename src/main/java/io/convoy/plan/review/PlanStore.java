@@ -1,8 +1,8 @@
 package io.convoy.plan.review;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /** Stores plan revisions. Every method requires the caller's transaction. */
 @ApplicationScoped
 @Transactional(value = TxType.MANDATORY, dontRollbackOn = Refusal.class)
-class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows {
+class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSource {
 
     private final ParsedPlans parsed = new ParsedPlans();
     private final TriedPlans tried = new TriedPlans();
@@ -71,7 +71,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
     Optional<PlanRevision> same(ChangePlan plan, int revision) {
         List<PlanRow> rows =
                 list("cluster = ?1 and revision = ?2", plan.cluster().value(), revision);
-        return sifted(rows).read().stream()
+        return sifted(rows).values().stream()
                 .filter(known -> known.plan().equals(plan))
                 .findFirst();
     }
@@ -79,7 +79,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
     /** Returns all readable revisions of a cluster's plan, newest first. */
     List<PlanRevision> all(ClusterName cluster) {
         List<PlanRow> rows = list("cluster = ?1 order by revision desc", cluster.value());
-        return sifted(rows).read();
+        return sifted(rows).values();
     }
 
     /**
@@ -87,7 +87,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
      * parses thousands.
      */
     @Override
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         List<Long> ids = getEntityManager()
                 .createQuery("select id from PlanRow order by id desc", Long.class)
                 .getResultList();
@@ -95,8 +95,8 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRows 
         return tried.those(rows, sifted(rows).unreadable());
     }
 
-    private Sifted<PlanRevision> sifted(List<PlanRow> rows) {
-        return Sifted.of("plan", rows.stream(), PlanStore::name, this::revision);
+    private PartialReadResult<PlanRevision> sifted(List<PlanRow> rows) {
+        return PartialReadResult.readRows("plan", rows.stream(), PlanStore::name, this::revision);
     }
 
     private static String name(PlanRow row) {

@@ -1,6 +1,6 @@
 package io.convoy.plan.review;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
@@ -76,7 +76,7 @@ final class PretendedMove implements Planner {
     private static Optional<Duration> length(Cluster cluster) {
         String said = cluster.labels().getOrDefault(LABEL, USUAL.toString());
         try {
-            return Optional.of(DurationWords.parse(said)).filter(length -> !length.isNegative());
+            return Optional.of(DurationText.parse(said)).filter(length -> !length.isNegative());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

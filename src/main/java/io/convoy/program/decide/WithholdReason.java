@@ -1,6 +1,6 @@
 package io.convoy.program.decide;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.Subject;
 import java.time.Instant;
@@ -72,7 +72,7 @@ public sealed interface WithholdReason {
     record WaveBegins(Wave wave, Instant at) implements WithholdReason {
         @Override
         public String words() {
-            return "Its wave " + wave.name() + " begins at " + DurationWords.moment(at);
+            return "Its wave " + wave.name() + " begins at " + DurationText.formatInstant(at);
         }
 
         @Override
@@ -94,7 +94,7 @@ public sealed interface WithholdReason {
     record Soaking(String what, Instant until) implements WithholdReason {
         @Override
         public String words() {
-            return what + " has ended and soaks until " + DurationWords.moment(until);
+            return what + " has ended and soaks until " + DurationText.formatInstant(until);
         }
 
         @Override
@@ -140,7 +140,7 @@ public sealed interface WithholdReason {
         public String words() {
             String what = length.isZero()
                     ? "None of its windows is open"
-                    : "None of its windows is open for the " + DurationWords.of(length)
+                    : "None of its windows is open for the " + DurationText.format(length)
                             + " that the next step may take";
             return release.isPresent()
                     ? what + "; the next one opens at " + release.get()

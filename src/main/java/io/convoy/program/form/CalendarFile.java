@@ -3,7 +3,7 @@ package io.convoy.program.form;
 import biweekly.ICalendar;
 import biweekly.component.VEvent;
 import biweekly.property.RecurrenceId;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Selector;
@@ -75,7 +75,7 @@ public final class CalendarFile {
                 Comparator.comparing(occurrence -> occurrence.span().from()));
         if (file.occurrences.isEmpty()) {
             throw Refusal.invalid(
-                    "The calendar has no event after " + DurationWords.moment(now) + "; nothing was changed",
+                    "The calendar has no event after " + DurationText.formatInstant(now) + "; nothing was changed",
                     List.of());
         }
         return file;

@@ -20,7 +20,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.Problems;
@@ -201,7 +201,7 @@ public final class ProgramForm {
 
         @Override
         public String valueToString(Object value) {
-            return ((ByteSize) value).exact();
+            return ((ByteSize) value).toExactString();
         }
     }
 
@@ -213,7 +213,7 @@ public final class ProgramForm {
 
         @Override
         protected Duration _deserialize(String text, com.fasterxml.jackson.databind.DeserializationContext context) {
-            return DurationWords.parse(text);
+            return DurationText.parse(text);
         }
     }
 

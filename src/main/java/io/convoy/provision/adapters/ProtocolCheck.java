@@ -3,7 +3,7 @@ package io.convoy.provision.adapters;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import io.convoy.base.ClusterName;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.ProvisionState.Absent;
@@ -108,7 +108,7 @@ public final class ProtocolCheck {
                 state = program.call(next.verb(), sent);
             }
             String wanted = nameOf(next.state());
-            if (!(expect(next.verb() + " reaches " + wanted + " within " + DurationWords.of(limit), state, next.state())
+            if (!(expect(next.verb() + " reaches " + wanted + " within " + DurationText.format(limit), state, next.state())
                     && expect(next.verb() + " can be repeated", program.call(next.verb(), sent), next.state())
                     && expect("look answers " + wanted, program.call("look", sent), next.state()))) {
                 report.accept("Node " + order.node() + " may still exist: delete it by hand");

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
@@ -100,7 +100,7 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
         String diagnostics = forDisplay(readEnd(error), order);
         if (!ended) {
             return failure(
-                    subject(verb, order) + " did not answer within " + DurationWords.of(timeout)
+                    subject(verb, order) + " did not answer within " + DurationText.format(timeout)
                             + "; it must answer immediately and continue in the background",
                     diagnostics);
         }

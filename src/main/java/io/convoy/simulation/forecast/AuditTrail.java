@@ -2,7 +2,7 @@ package io.convoy.simulation.forecast;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.convoy.audit.AuditAct;
+import io.convoy.audit.AuditAction;
 import io.convoy.base.Actor;
 import io.convoy.base.Digest;
 import io.convoy.program.decide.Hold;
@@ -34,7 +34,7 @@ final class AuditTrail implements Chronicle {
 
     private final Roster roster;
     private final DurationCalibration tempo;
-    private final List<AuditAct> acts = new ArrayList<>();
+    private final List<AuditAction> acts = new ArrayList<>();
     private final Map<Member, String> plans = new HashMap<>();
 
     /**
@@ -47,7 +47,7 @@ final class AuditTrail implements Chronicle {
         this.tempo = tempo;
     }
 
-    List<AuditAct> acts() {
+    List<AuditAction> acts() {
         return acts;
     }
 
@@ -134,7 +134,7 @@ final class AuditTrail implements Chronicle {
 
     private void add(Instant at, Actor by, String act, String subject, Map<String, Object> details) {
         try {
-            acts.add(new AuditAct(at, by, act, subject, JSON.writeValueAsString(details)));
+            acts.add(new AuditAction(at, by, act, subject, JSON.writeValueAsString(details)));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Plain values can always be written", e);
         }

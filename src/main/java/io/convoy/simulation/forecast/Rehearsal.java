@@ -1,6 +1,6 @@
 package io.convoy.simulation.forecast;
 
-import io.convoy.audit.AuditAct;
+import io.convoy.audit.AuditAction;
 import io.convoy.base.ClusterName;
 import io.convoy.program.model.Member;
 import io.convoy.simulation.run.Scenario;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public record Rehearsal(
         Simulated outcome,
-        List<AuditAct> acts,
+        List<AuditAction> acts,
         List<ChainLink> chain,
         Map<String, String> left,
         Map<ClusterName, List<Stretch>> stretches) {

@@ -3,7 +3,7 @@ package io.convoy.ui.fleet;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Grants;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.inventory.model.Counted;
 import io.convoy.program.model.Wave;
 import java.util.Arrays;
@@ -26,9 +26,9 @@ record BulkOrder(BulkAction action, String wave) {
     static List<BulkOrder> choices(Grants grants, List<Wave> waves) {
         Stream<BulkOrder> ofClusters = Arrays.stream(BulkAction.values())
                 .filter(action -> action != BulkAction.WAVE)
-                .filter(action -> !grants.scopes(action.permission()).isEmpty())
+                .filter(action -> !grants.findScopes(action.permission()).isEmpty())
                 .map(BulkOrder::new);
-        Stream<BulkOrder> ofWaves = grants.allow(BulkAction.WAVE.permission(), Place.FLEET)
+        Stream<BulkOrder> ofWaves = grants.allows(BulkAction.WAVE.permission(), FleetLocation.FLEET)
                 ? waves.stream().map(wave -> new BulkOrder(BulkAction.WAVE, wave.name()))
                 : Stream.empty();
         return Stream.concat(ofClusters, ofWaves).toList();

@@ -2,7 +2,7 @@ package io.convoy.ui.fleet;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ record BulkResult(List<ClusterName> clusters, Map<ClusterName, Optional<String>>
         } catch (Refusal refusal) {
             return Optional.of(refusal.detail());
         } catch (RuntimeException failure) {
-            if (DatabaseTrouble.in(failure).isPresent()) {
+            if (DatabaseFailure.findIn(failure).isPresent()) {
                 throw failure;
             }
             LOG.errorf(failure, "An action on several clusters failed for %s; it goes on with the others", cluster);

@@ -2,7 +2,7 @@ package io.convoy.ui.fleet;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.convoy.plan.review.Plans;
 import jakarta.inject.Singleton;
@@ -29,16 +29,16 @@ class PlanRounds {
     private final Plans plans;
     private final KeyedTasks<Integer> lanes;
 
-    PlanRounds(Plans plans, BackgroundWork background) {
+    PlanRounds(Plans plans, KeyedTasksFactory background) {
         this.plans = plans;
-        this.lanes = background.tasks("Creating plans in worker");
+        this.lanes = background.create("Creating plans in worker");
     }
 
     BulkResult make(List<ClusterName> clusters, Actor by) {
         Queue<ClusterName> waiting = new ConcurrentLinkedQueue<>(clusters);
         Map<ClusterName, Optional<String>> ends = new ConcurrentHashMap<>();
         CompletableFuture<?>[] work = IntStream.range(0, AT_ONCE)
-                .mapToObj(lane -> lanes.follow(lane, () -> make(waiting, ends, by)))
+                .mapToObj(lane -> lanes.submitAfterCurrent(lane, () -> make(waiting, ends, by)))
                 .toArray(CompletableFuture[]::new);
         CompletableFuture.allOf(work)
                 .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)

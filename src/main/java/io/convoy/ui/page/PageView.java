@@ -1,7 +1,7 @@
 package io.convoy.ui.page;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
 import io.quarkus.qute.RawString;
@@ -48,7 +48,7 @@ public record PageView(
     /** Returns the sections that the user may open. */
     public List<Section> sections() {
         return Arrays.stream(Section.values())
-                .filter(one -> !grants.scopes(one.permission()).isEmpty())
+                .filter(one -> !grants.findScopes(one.permission()).isEmpty())
                 .toList();
     }
 
@@ -59,7 +59,7 @@ public record PageView(
     public boolean can(String permission) {
         return Arrays.stream(Permission.values())
                 .filter(one -> one.word().equals(permission))
-                .anyMatch(one -> !grants.scopes(one).isEmpty());
+                .anyMatch(one -> !grants.findScopes(one).isEmpty());
     }
 
     /** Returns a copy that does not refresh itself, for pages with a form or with content that is shown only once. */
@@ -92,12 +92,12 @@ public record PageView(
         if (past.abs().compareTo(JUST) < 0) {
             return "just now";
         }
-        return past.isNegative() ? "in " + DurationWords.of(past.negated()) : DurationWords.of(past) + " ago";
+        return past.isNegative() ? "in " + DurationText.format(past.negated()) : DurationText.format(past) + " ago";
     }
 
     /** Formats a duration like {@code 2 min 11 s}. */
     public String duration(Duration duration) {
-        return DurationWords.of(duration);
+        return DurationText.format(duration);
     }
 
     /** Formats a size like {@code 1.4 TiB}. */

@@ -93,13 +93,13 @@ class ProgramResource {
                 chosen,
                 timeline.end().likely().orElse(null),
                 timeline.end().latest().orElse(null),
-                new RawString(GanttChart.of(timeline, drawn)),
+                new RawString(GanttChart.render(timeline, drawn)),
                 timeline.waves().stream()
                         .map(wave -> new WaveRow(wave, shown.test(wave.name())))
                         .toList(),
                 rights.seeAll() ? LimitRow.of(progress.limits(), trends.limits(), page.now()) : List.of(),
                 timeline.holds().stream()
-                        .map(hold -> new HoldRow(hold.scope().value(), GanttChart.words(hold, page.zone())))
+                        .map(hold -> new HoldRow(hold.scope().value(), GanttChart.describeHold(hold, page.zone())))
                         .toList());
     }
 

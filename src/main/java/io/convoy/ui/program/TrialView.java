@@ -1,6 +1,6 @@
 package io.convoy.ui.program;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.program.form.LineChange;
 import io.convoy.wave.timeline.Trial;
 import io.convoy.wave.timeline.Trial.Shift;
@@ -39,7 +39,7 @@ record TrialView(Trial trial) {
         private static String words(Duration later) {
             return later.isZero()
                     ? "the same"
-                    : DurationWords.of(later.abs()) + (later.isNegative() ? " sooner" : " later");
+                    : DurationText.format(later.abs()) + (later.isNegative() ? " sooner" : " later");
         }
     }
 

@@ -27,7 +27,7 @@ record WaveRow(Wave wave, boolean open) {
         }
 
         public String state() {
-            return GanttChart.word(bar.progress())
+            return GanttChart.describeProgress(bar.progress())
                     + (bar.held() ? ", held" : "")
                     + (bar.critical() ? ", the end of the program waits for it" : "");
         }

@@ -4,7 +4,7 @@ import io.convoy.api.audit.AuditSearch;
 import io.convoy.api.http.Needs;
 import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.AuditThread;
+import io.convoy.audit.AuditConsequenceFinder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
@@ -38,9 +38,9 @@ class AuditResource {
 
     private final Pages pages;
     private final AuditLog audit;
-    private final AuditThread thread;
+    private final AuditConsequenceFinder thread;
 
-    AuditResource(Pages pages, AuditLog audit, AuditThread thread) {
+    AuditResource(Pages pages, AuditLog audit, AuditConsequenceFinder thread) {
         this.pages = pages;
         this.audit = audit;
         this.thread = thread;
@@ -66,7 +66,7 @@ class AuditResource {
     public TemplateInstance search(@BeanParam AuditSearch search, @QueryParam("before") @Nullable String before) {
         PageView page = pages.of(Section.AUDIT, "Audit");
         long first = before != null && before.matches("\\d{1,18}") ? Long.parseLong(before) : Long.MAX_VALUE;
-        List<AuditEntry> found = audit.search(search.query(), first, SHOWN);
+        List<AuditEntry> found = audit.searchEntries(search.query(), first, SHOWN);
         Map<String, String> asked = asked(search);
         String older = found.size() < SHOWN
                 ? ""
@@ -101,7 +101,7 @@ class AuditResource {
     @Operation(hidden = true)
     public TemplateInstance consequences(@PathParam("sequence") long sequence) {
         PageView page = pages.of(Section.AUDIT, "Entry " + sequence + " and what followed");
-        List<AuditRow> entries = rows(thread.from(sequence, MOST_FOLLOWED));
+        List<AuditRow> entries = rows(thread.findConsequences(sequence, MOST_FOLLOWED));
         if (entries.isEmpty()) {
             throw Refusal.notFound("The audit log has no entry " + sequence);
         }

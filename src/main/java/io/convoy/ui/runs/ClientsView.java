@@ -33,7 +33,7 @@ record ClientsView(List<Moment> moments, RawString chart) {
                 .toList();
         List<LatencyChart.Point> points =
                 samples.stream().map(ClientsView::point).toList();
-        return Optional.of(new ClientsView(moments, new RawString(LatencyChart.of(points, zone))));
+        return Optional.of(new ClientsView(moments, new RawString(LatencyChart.render(points, zone))));
     }
 
     private static LatencyChart.Point point(Sample sample) {

@@ -1,6 +1,6 @@
 package io.convoy.ui.runs;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.Status;
@@ -99,7 +99,7 @@ record RunAct(
                 true,
                 List.of(
                         "Undoes " + Counted.of(undone.size(), "step") + ", the last one first; about "
-                                + DurationWords.of(length) + " if undoing takes as long as doing.",
+                                + DurationText.format(length) + " if undoing takes as long as doing.",
                         "Clients keep working on the old nodes."),
                 undone.stream().limit(SHOWN).map(PlannedStep::title).toList()));
     }

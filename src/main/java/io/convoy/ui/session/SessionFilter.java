@@ -1,8 +1,8 @@
 package io.convoy.ui.session;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.identity.tokens.Holder;
-import io.convoy.identity.tokens.Sessions;
+import io.convoy.identity.tokens.TokenHolder;
+import io.convoy.identity.tokens.ConsoleSessions;
 import io.convoy.identity.tokens.TokenHolders;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 class SessionFilter {
 
-    private final Sessions sessions;
+    private final ConsoleSessions sessions;
     private final TokenHolders holders;
     private final CallerIdentity caller;
 
-    SessionFilter(Sessions sessions, TokenHolders holders, CallerIdentity caller) {
+    SessionFilter(ConsoleSessions sessions, TokenHolders holders, CallerIdentity caller) {
         this.sessions = sessions;
         this.holders = holders;
         this.caller = caller;
@@ -40,11 +40,11 @@ class SessionFilter {
         if (!request.getUriInfo().getPath().startsWith("/ui")) {
             return null;
         }
-        Optional<Holder> holder = Optional.ofNullable(request.getCookies().get(SignInResource.SESSION))
+        Optional<TokenHolder> holder = Optional.ofNullable(request.getCookies().get(SignInResource.SESSION))
                 .map(Cookie::getValue)
-                .flatMap(sessions::holderOf);
+                .flatMap(sessions::findHolder);
         holder.ifPresent(caller::is);
-        return holder.isPresent() || !holders.areRequired() ? null : signIn(request);
+        return holder.isPresent() || !holders.isTokenRequired() ? null : signIn(request);
     }
 
     private static Response signIn(ContainerRequestContext request) {

@@ -1,7 +1,7 @@
 package io.convoy.ui.session;
 
 import io.convoy.api.http.CallerIdentity;
-import io.convoy.identity.tokens.Sessions;
+import io.convoy.identity.tokens.ConsoleSessions;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -31,10 +31,10 @@ class SignInResource {
 
     private static final String HOME = "/ui";
 
-    private final Sessions sessions;
+    private final ConsoleSessions sessions;
     private final CallerIdentity caller;
 
-    SignInResource(Sessions sessions, CallerIdentity caller) {
+    SignInResource(ConsoleSessions sessions, CallerIdentity caller) {
         this.sessions = sessions;
         this.caller = caller;
     }
@@ -60,9 +60,9 @@ class SignInResource {
             @FormParam("token") @Nullable String token,
             @FormParam("next") @Nullable String next,
             @Context UriInfo uri) {
-        Optional<String> key = sessions.open(token == null ? "" : token.strip(), caller.address());
+        Optional<String> key = sessions.signIn(token == null ? "" : token.strip(), caller.address());
         return key.map(known -> Response.seeOther(URI.create(own(next)))
-                        .cookie(cookie(known, (int) Sessions.LENGTH.toSeconds(), uri))
+                        .cookie(cookie(known, (int) ConsoleSessions.LIFETIME.toSeconds(), uri))
                         .build())
                 .orElseGet(() -> Response.status(Response.Status.UNAUTHORIZED)
                         .entity(new SignInPage(

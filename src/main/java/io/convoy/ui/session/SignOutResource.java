@@ -2,7 +2,7 @@ package io.convoy.ui.session;
 
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.tokens.Sessions;
+import io.convoy.identity.tokens.ConsoleSessions;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.CookieParam;
 import jakarta.ws.rs.POST;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class SignOutResource {
 
-    private final Sessions sessions;
+    private final ConsoleSessions sessions;
 
-    SignOutResource(Sessions sessions) {
+    SignOutResource(ConsoleSessions sessions) {
         this.sessions = sessions;
     }
 
@@ -30,7 +30,7 @@ class SignOutResource {
     @Operation(hidden = true)
     public Response signOut(@CookieParam(SignInResource.SESSION) @Nullable String key, @Context UriInfo uri) {
         if (key != null) {
-            sessions.close(key);
+            sessions.signOut(key);
         }
         return Response.seeOther(URI.create("/sign-in"))
                 .cookie(SignInResource.cookie("", 0, uri))

@@ -6,10 +6,10 @@ import io.convoy.base.Refusal;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.identity.roles.Permission;
-import io.convoy.identity.roles.Place;
+import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Role;
 import io.convoy.identity.tokens.Token;
-import io.convoy.identity.tokens.Tokens;
+import io.convoy.identity.tokens.TokenService;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 class SettingsResource {
 
     private final Pages pages;
-    private final Tokens tokens;
+    private final TokenService tokens;
     private final Subscribers subscribers;
     private final CallerIdentity caller;
 
-    SettingsResource(Pages pages, Tokens tokens, Subscribers subscribers, CallerIdentity caller) {
+    SettingsResource(Pages pages, TokenService tokens, Subscribers subscribers, CallerIdentity caller) {
         this.pages = pages;
         this.tokens = tokens;
         this.subscribers = subscribers;
@@ -72,13 +72,13 @@ class SettingsResource {
                 caller.grants().words(),
                 Arrays.stream(Role.values()).map(Role::word).toList(),
                 may(Permission.TOKEN_READ)
-                        ? tokens.all().stream().map(TokenRow::new).toList()
+                        ? tokens.listAll().stream().map(TokenRow::new).toList()
                         : List.of(),
                 may(Permission.AUDIT_READ) ? subscribers.reports() : List.of());
     }
 
     private boolean may(Permission permission) {
-        return caller.grants().allow(permission, Place.FLEET);
+        return caller.grants().allows(permission, FleetLocation.FLEET);
     }
 
     /** One token in the table, without its secret. */

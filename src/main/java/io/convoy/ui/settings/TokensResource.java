@@ -6,7 +6,7 @@ import io.convoy.api.identity.TokenOrder;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.tokens.Token;
-import io.convoy.identity.tokens.Tokens;
+import io.convoy.identity.tokens.TokenService;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 class TokensResource {
 
     private final Pages pages;
-    private final Tokens tokens;
+    private final TokenService tokens;
     private final CallerIdentity caller;
 
-    TokensResource(Pages pages, Tokens tokens, CallerIdentity caller) {
+    TokensResource(Pages pages, TokenService tokens, CallerIdentity caller) {
         this.pages = pages;
         this.tokens = tokens;
         this.caller = caller;

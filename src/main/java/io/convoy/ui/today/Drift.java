@@ -1,6 +1,6 @@
 package io.convoy.ui.today;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.wave.timeline.Trends;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +25,6 @@ record Drift(Instant since, Duration later) {
     /** Describes the change in whole hours, because the forecast is not more precise. */
     public String words() {
         Duration hours = later.abs().truncatedTo(ChronoUnit.HOURS);
-        return hours.isZero() ? "none" : DurationWords.of(hours) + (later.isNegative() ? " sooner" : " later");
+        return hours.isZero() ? "none" : DurationText.format(hours) + (later.isNegative() ? " sooner" : " later");
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.ui.today;
 
 import io.convoy.api.program.AgendaBody;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.inventory.model.Counted;
 import io.convoy.ui.page.Address;
 import io.convoy.ui.page.Look;
@@ -64,7 +64,7 @@ record MatterRow(AgendaBody.Item item) {
     public String heldUp() {
         return item.heldUp() == 0
                 ? ""
-                : Counted.of(item.heldUp(), "cluster") + " cannot start before, " + DurationWords.of(item.work())
+                : Counted.of(item.heldUp(), "cluster") + " cannot start before, " + DurationText.format(item.work())
                         + " of work";
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.wave.admission;
 
 import io.convoy.base.ClusterName;
-import io.convoy.database.DatabaseTrouble;
+import io.convoy.database.DatabaseFailure;
 import io.convoy.execution.triggers.AdmissionDue;
 import io.convoy.program.decide.Admission;
 import io.convoy.program.decide.Decision;
@@ -82,7 +82,7 @@ class AdmissionRound {
                 QuarkusTransaction.requiringNew().run(() -> startIfStillAdmitted(cluster));
             }
         } catch (RuntimeException e) {
-            if (DatabaseTrouble.in(e).isPresent()) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
                 throw e;
             }
             lookAgain.put(cluster, clock.instant().plus(LOOKS_AGAIN_AFTER));

@@ -74,7 +74,7 @@ class RestoreSafeguard {
         // The lock serialises instances that start together.
         program.lock();
         String subject = "backup:" + backupTime;
-        if (findMarker().isEmpty() && !audit.marks(subject, RESTORED).isEmpty()) {
+        if (findMarker().isEmpty() && !audit.listSummaries(subject, RESTORED).isEmpty()) {
             return;
         }
         audit.record(Actor.CONVOY, RESTORED, subject, Map.of("backupTime", backupTime));

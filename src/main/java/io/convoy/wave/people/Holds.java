@@ -3,7 +3,7 @@ package io.convoy.wave.people;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
@@ -91,8 +91,8 @@ public class Holds {
         }
         if (until.isPresent() && !until.get().isAfter(now)) {
             throw Refusal.invalid(
-                    "A hold until " + DurationWords.moment(until.get()) + " would already be over (it is now "
-                            + DurationWords.moment(now) + ")",
+                    "A hold until " + DurationText.formatInstant(until.get()) + " would already be over (it is now "
+                            + DurationText.formatInstant(now) + ")",
                     List.of());
         }
         Roster roster = rosters.present();

@@ -33,7 +33,7 @@ public record ProgramChange(Program program, Optional<Long> over, boolean allowE
 
     void checkVersion(long present) {
         if (over.filter(version -> version != present).isPresent()) {
-            throw Refusal.changed(
+            throw Refusal.versionMismatch(
                     "Someone else has changed the program meanwhile, so nothing was written. Read it again (./convoy"
                             + " program) and repeat your change there");
         }

@@ -3,7 +3,7 @@ package io.convoy.wave.people;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.audit.AuditLog;
-import io.convoy.audit.AuditMark;
+import io.convoy.audit.AuditEntrySummary;
 import io.convoy.base.Refusal;
 import io.convoy.program.form.StoredProgram;
 import io.convoy.program.model.Program;
@@ -32,25 +32,25 @@ public class ProgramVersions {
 
     /** Returns all versions, newest first. */
     public List<Version> all() {
-        List<AuditMark> changes = changes();
+        List<AuditEntrySummary> changes = changes();
         return IntStream.iterate(changes.size(), number -> number > 0, number -> number - 1)
                 .mapToObj(number -> version(number, changes.get(number - 1)))
                 .toList();
     }
 
-    private static Version version(int number, AuditMark change) {
+    private static Version version(int number, AuditEntrySummary change) {
         return new Version(number, change.at(), change.actor().name(), change.comment());
     }
 
     /** Returns one version of the program. Only that version's document is loaded, because each can be large. */
     public Program program(long version) {
-        List<AuditMark> changes = changes();
+        List<AuditEntrySummary> changes = changes();
         if (version < 1 || version > changes.size()) {
             throw Refusal.notFound("The program has no version " + version + ": the newest is " + changes.size());
         }
         long before = changes.get((int) version - 1).sequence() - 1;
         String details =
-                audit.list(before, 1, Optional.of(PROGRAM)).get(0).act().details();
+                audit.listEntries(before, 1, Optional.of(PROGRAM)).get(0).act().details();
         try {
             return StoredProgram.read(JSON.readTree(details).path("document").asText())
                     .program();
@@ -59,7 +59,7 @@ public class ProgramVersions {
         }
     }
 
-    private List<AuditMark> changes() {
-        return audit.marks(PROGRAM, CHANGED);
+    private List<AuditEntrySummary> changes() {
+        return audit.listSummaries(PROGRAM, CHANGED);
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.wave.people;
 
 import io.convoy.audit.AuditLog;
-import io.convoy.database.BackgroundWork;
+import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
 import io.convoy.program.decide.Roster;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,11 +56,11 @@ public class Prospects {
         }
     }
 
-    Prospects(Forecasts forecasts, AuditLog audit, Clock clock, BackgroundWork background) {
+    Prospects(Forecasts forecasts, AuditLog audit, Clock clock, KeyedTasksFactory background) {
         this.forecasts = forecasts;
         this.audit = audit;
         this.clock = clock;
-        this.tasks = background.tasks("Simulating");
+        this.tasks = background.create("Simulating");
     }
 
     /**
@@ -71,9 +71,9 @@ public class Prospects {
         Roster present = forecasts.roster();
         Kept known = kept;
         if (known == null || !known.isOf(present)) {
-            await(tasks.follow(PROGRAM, () -> renew(present)), patience);
+            await(tasks.submitAfterCurrent(PROGRAM, () -> renew(present)), patience);
         } else if (known.isOld(clock.instant(), audit.lastSequence())) {
-            tasks.begin(PROGRAM, this::renew);
+            tasks.submitIfIdle(PROGRAM, this::renew);
         }
         return Optional.ofNullable(kept).filter(one -> one.isOf(present)).map(Kept::prospect);
     }

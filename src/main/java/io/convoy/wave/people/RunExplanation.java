@@ -1,6 +1,6 @@
 package io.convoy.wave.people;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
@@ -62,7 +62,7 @@ final class RunExplanation {
     }
 
     private String ended() {
-        return DurationWords.moment(run.changedAt());
+        return DurationText.formatInstant(run.changedAt());
     }
 
     private Explanation driven(Optional<StepReport> step, Optional<WithholdReason> keeper) {

@@ -1,8 +1,8 @@
 package io.convoy.wave.store;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.execution.engine.HoldFence;
 import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.program.decide.Hold;
@@ -16,7 +16,7 @@ import java.util.List;
  * is uncommitted.
  */
 @ApplicationScoped
-public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRows {
+public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRowSource {
 
     private final InstanceNotifier notifier;
     private final HoldFence fence;
@@ -27,16 +27,16 @@ public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, Unread
     }
 
     public List<Hold> all() {
-        return sifted().read();
+        return sifted().values();
     }
 
     @Override
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         return sifted().unreadable();
     }
 
-    private Sifted<Hold> sifted() {
-        return Sifted.of("hold", list("order by scope").stream(), row -> row.scope, HoldRow::hold);
+    private PartialReadResult<Hold> sifted() {
+        return PartialReadResult.readRows("hold", list("order by scope").stream(), row -> row.scope, HoldRow::hold);
     }
 
     public void save(Hold hold) {

@@ -74,7 +74,7 @@ class ProgramReading {
     }
 
     private List<AuditEntry> page(long after) {
-        return audit.list(after, AuditLog.MOST_LISTED, Optional.of("program"));
+        return audit.listEntries(after, AuditLog.MAX_PAGE_SIZE, Optional.of("program"));
     }
 
     /** Returns the program in an audit entry, or empty if the entry has none or it is unreadable. */

@@ -1,8 +1,8 @@
 package io.convoy.wave.store;
 
-import io.convoy.audit.Sifted;
+import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
-import io.convoy.audit.UnreadableRows;
+import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.HoldFence;
 import io.convoy.execution.triggers.InstanceNotifier;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * transaction, and writes trigger an admission cycle on commit.
  */
 @ApplicationScoped
-public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>, UnreadableRows {
+public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>, UnreadableRowSource {
 
     private final InstanceNotifier notifier;
     private final ProgramReading reading;
@@ -101,13 +101,13 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     /** Returns the stored status of each wave. Waves that were never started, paused or aborted are absent. */
     public Map<String, WaveStanding> waves() {
         Map<String, WaveStanding> standings = new TreeMap<>();
-        waveRows().read().forEach(wave -> standings.put(wave.getKey(), wave.getValue()));
+        waveRows().values().forEach(wave -> standings.put(wave.getKey(), wave.getValue()));
         return standings;
     }
 
     /** Reads the wave rows. A wave whose row is unreadable counts as not started, so it admits nothing. */
-    private Sifted<Map.Entry<String, WaveStanding>> waveRows() {
-        return Sifted.of(
+    private PartialReadResult<Map.Entry<String, WaveStanding>> waveRows() {
+        return PartialReadResult.readRows(
                 "wave",
                 getEntityManager().createQuery("from WaveRow", WaveRow.class).getResultStream(),
                 row -> row.name,
@@ -116,7 +116,7 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
 
     /** Returns the unreadable parts of the program, the wave states and the skip decisions. */
     @Override
-    public List<Unreadable> unreadable() {
+    public List<Unreadable> findUnreadableRows() {
         Stream<Unreadable> program = getEntityManager()
                 .createQuery("select document from ProgramRow", String.class)
                 .getResultStream()
@@ -150,12 +150,12 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
 
     public Map<ClusterName, Choice> choices() {
         Map<ClusterName, Choice> choices = new TreeMap<>();
-        choiceRows().read().forEach(choice -> choices.put(choice.getKey(), choice.getValue()));
+        choiceRows().values().forEach(choice -> choices.put(choice.getKey(), choice.getValue()));
         return choices;
     }
 
-    private Sifted<Map.Entry<ClusterName, Choice>> choiceRows() {
-        return Sifted.of(
+    private PartialReadResult<Map.Entry<ClusterName, Choice>> choiceRows() {
+        return PartialReadResult.readRows(
                 "choice",
                 getEntityManager()
                         .createQuery("from ChoiceRow", ChoiceRow.class)

@@ -6,8 +6,8 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.StepId;
 import io.convoy.identity.roles.Grants;
-import io.convoy.identity.roles.Place;
-import io.convoy.identity.tokens.Holder;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class EligiblePeopleTest {
 
     private static final Actor ANN = new Actor("ann");
-    private static final Place ACME = Place.in("tenant:acme");
+    private static final FleetLocation ACME = FleetLocation.inScope("tenant:acme");
     private static final GeneralStep RETURN = new GeneralStep.PointOfNoReturn("Clients write to the new nodes only.");
 
     @Test
@@ -56,7 +56,7 @@ class EligiblePeopleTest {
         return new EligiblePeople(
                 Stream.of(holders)
                         .map(holder -> holder.split(" ", -1))
-                        .map(words -> new Holder(new Actor(words[0]), Grants.parse(List.of(words[1]))))
+                        .map(words -> new TokenHolder(new Actor(words[0]), Grants.parse(List.of(words[1]))))
                         .toList(),
                 ACME,
                 takesTwo);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.convoy.jmx.ForeignJmx;
+import io.convoy.jmx.UntrustedJmx;
 import io.convoy.jmx.JmxServer;
 import java.io.IOException;
 import java.net.Socket;
@@ -98,9 +98,9 @@ class JumpCommandTest {
     }
 
     private static Object ask(JumpCommand command, int port) throws IOException, JMException {
-        return ForeignJmx.read(() -> {
+        return UntrustedJmx.callFiltered(() -> {
             try (JMXConnector connector =
-                    ForeignJmx.connect("10.0.0.7", command.to("orders", "10.0.0.7"), port, Optional.empty())) {
+                    UntrustedJmx.connect("10.0.0.7", command.to("orders", "10.0.0.7"), port, Optional.empty())) {
                 return connector.getMBeanServerConnection().getAttribute(new ObjectName(BEAN), "Value");
             }
         });

@@ -10,7 +10,7 @@ import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Patience;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.jmx.ForeignSockets;
+import io.convoy.jmx.HostSockets;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -34,7 +34,7 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
     }
 
     public StorageService jmx() {
-        ForeignSockets nowhere = port -> {
+        HostSockets nowhere = port -> {
             throw new IOException("no JMX");
         };
         TlsContexts contexts = new TlsContexts(reference -> Optional.empty());

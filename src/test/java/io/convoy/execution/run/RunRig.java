@@ -203,7 +203,7 @@ public final class RunRig {
     private List<AuditEntry> entries() {
         String cluster =
                 inTransaction(() -> store.findRun(run)).orElseThrow().cluster().value();
-        return audit.list(0, AuditLog.MOST_LISTED, Optional.of(cluster));
+        return audit.listEntries(0, AuditLog.MAX_PAGE_SIZE, Optional.of(cluster));
     }
 
     public static Outcome waits() {

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.PostgresForTests;
 import io.convoy.base.Digest;
 import io.convoy.base.RunId;
-import io.convoy.database.Parameters;
+import io.convoy.database.PreparedStatements;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -277,7 +277,7 @@ class QuartzRunTriggersTest {
 
         try (Connection connection = sql.database().getConnection()) {
             connection.setAutoCommit(false);
-            Parameters.prepare(connection, "insert into qrtz_scheduler_state values ('runs', 'silent', 0, 500)")
+            PreparedStatements.prepare(connection, "insert into qrtz_scheduler_state values ('runs', 'silent', 0, 500)")
                     .execute();
             assertThat(store.findFailedInstances(connection)).isNotEmpty();
             store.schedulerPaused();

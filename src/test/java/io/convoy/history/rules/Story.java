@@ -2,7 +2,7 @@ package io.convoy.history.rules;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.convoy.audit.AuditAct;
+import io.convoy.audit.AuditAction;
 import io.convoy.audit.AuditEntry;
 import io.convoy.base.Actor;
 import io.convoy.base.Digest;
@@ -132,7 +132,7 @@ final class Story {
     Story say(String act, String subject, Map<String, ?> details) {
         now = now.plus(every);
         try {
-            AuditAct said = new AuditAct(now, Actor.CONVOY, act, subject, JSON.writeValueAsString(details));
+            AuditAction said = new AuditAction(now, Actor.CONVOY, act, subject, JSON.writeValueAsString(details));
             entries.add(new AuditEntry(taken + entries.size() + 1, said, NONE, NONE));
             return this;
         } catch (JsonProcessingException e) {

@@ -9,38 +9,38 @@ import org.junit.jupiter.api.Test;
 
 class GrantsTest {
 
-    private static final Place ORDERS = new Place(Set.of("tenant:acme", "environment:production", "wave:pilot"));
+    private static final FleetLocation ORDERS = new FleetLocation(Set.of("tenant:acme", "environment:production", "wave:pilot"));
 
     @Test
     void aRoleIsWorthNothingOutsideTheScopeThatItIsBoundTo() {
         Grants grants = Grants.parse(List.of("operator@tenant:acme"));
 
-        assertThat(grants.allow(Permission.MOVE_STOP, ORDERS)).isTrue();
-        assertThat(grants.allow(Permission.PLAN_APPROVE, ORDERS)).isFalse();
-        assertThat(grants.allow(Permission.MOVE_STOP, Place.in("tenant:other"))).isFalse();
-        assertThat(grants.allow(Permission.MOVE_STOP, Place.FLEET)).isFalse();
+        assertThat(grants.allows(Permission.MOVE_STOP, ORDERS)).isTrue();
+        assertThat(grants.allows(Permission.PLAN_APPROVE, ORDERS)).isFalse();
+        assertThat(grants.allows(Permission.MOVE_STOP, FleetLocation.inScope("tenant:other"))).isFalse();
+        assertThat(grants.allows(Permission.MOVE_STOP, FleetLocation.FLEET)).isFalse();
     }
 
     @Test
     void rolesAddUpButDoNotLendEachOtherTheirScopes() {
         Grants grants = Grants.parse(List.of("viewer", "on-call@environment:production", "reviewer@wave:pilot"));
 
-        assertThat(grants.allow(Permission.FLEET_READ, Place.FLEET)).isTrue();
-        assertThat(grants.allow(Permission.MOVE_STOP, ORDERS)).isTrue();
-        assertThat(grants.allow(Permission.MOVE_START, ORDERS)).isFalse();
-        assertThat(grants.allow(Permission.MOVE_STOP, Place.in("environment:staging")))
+        assertThat(grants.allows(Permission.FLEET_READ, FleetLocation.FLEET)).isTrue();
+        assertThat(grants.allows(Permission.MOVE_STOP, ORDERS)).isTrue();
+        assertThat(grants.allows(Permission.MOVE_START, ORDERS)).isFalse();
+        assertThat(grants.allows(Permission.MOVE_STOP, FleetLocation.inScope("environment:staging")))
                 .isFalse();
-        assertThat(grants.scopes(Permission.PLAN_APPROVE)).containsExactly(new Scope("wave:pilot"));
+        assertThat(grants.findScopes(Permission.PLAN_APPROVE)).containsExactly(new Scope("wave:pilot"));
     }
 
     @Test
     void whatNoRoleReachesIsNotThere() {
         Grants grants = Grants.parse(List.of("automation@tenant:acme"));
 
-        assertThat(grants.reach(ORDERS)).isTrue();
-        assertThat(grants.reach(Place.in("tenant:other"))).isFalse();
-        assertThat(grants.reach(Place.FLEET)).isFalse();
-        assertThat(Grants.EVERYTHING.reach(Place.FLEET)).isTrue();
+        assertThat(grants.canSee(ORDERS)).isTrue();
+        assertThat(grants.canSee(FleetLocation.inScope("tenant:other"))).isFalse();
+        assertThat(grants.canSee(FleetLocation.FLEET)).isFalse();
+        assertThat(Grants.EVERYTHING.canSee(FleetLocation.FLEET)).isTrue();
     }
 
     @Test

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class TokenTextTest {
 
-    private final TokenText token = TokenText.of("0123456789");
+    private final TokenText token = TokenText.generateForId("0123456789");
 
     @Test
     void aTokenIsReadAgainAndKnownByItsHash() {
@@ -14,7 +14,7 @@ class TokenTextTest {
 
         assertThat(read.id()).isEqualTo("0123456789");
         assertThat(read.hasHash(token.hash())).isTrue();
-        assertThat(read.hasHash(TokenText.of("0123456789").hash())).isFalse();
+        assertThat(read.hasHash(TokenText.generateForId("0123456789").hash())).isFalse();
     }
 
     @Test

@@ -21,10 +21,10 @@ class TokensFileTest {
     void aTokenTellsWhoseItIs() {
         TokensFile tokens = TokensFile.of(List.of("# people", "", "ann:" + TOKEN, "ci:fedcba9876543210"), "tokens");
 
-        assertThat(tokens.holderOf(TOKEN)).contains(new Holder(new Actor("ann"), Grants.EVERYTHING));
-        assertThat(tokens.holderOf("fedcba9876543210")).contains(new Holder(new Actor("ci"), Grants.EVERYTHING));
-        assertThat(tokens.holderOf("fedcba987654321")).isEmpty();
-        assertThat(tokens.holderOf("")).isEmpty();
+        assertThat(tokens.findHolder(TOKEN)).contains(new TokenHolder(new Actor("ann"), Grants.EVERYTHING));
+        assertThat(tokens.findHolder("fedcba9876543210")).contains(new TokenHolder(new Actor("ci"), Grants.EVERYTHING));
+        assertThat(tokens.findHolder("fedcba987654321")).isEmpty();
+        assertThat(tokens.findHolder("")).isEmpty();
     }
 
     @Test
@@ -44,7 +44,7 @@ class TokensFileTest {
     void rolesStandBehindTheToken() {
         TokensFile tokens = TokensFile.of(List.of("job:" + TOKEN + " automation@tenant:acme viewer"), "tokens");
 
-        assertThat(tokens.holderOf(TOKEN).map(Holder::grants))
+        assertThat(tokens.findHolder(TOKEN).map(TokenHolder::grants))
                 .contains(Grants.parse(List.of("automation@tenant:acme", "viewer")));
         assertThatThrownBy(() -> TokensFile.of(List.of("job:" + TOKEN + " boss"), "tokens"))
                 .hasMessageContaining("tokens, line 1, behind the token: The roles are viewer, planner")
@@ -59,6 +59,6 @@ class TokensFileTest {
         assertThatThrownBy(() -> TokensFile.read(file)).hasMessageContaining("chmod 600");
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(TokensFile.read(file).holderOf(TOKEN)).isPresent();
+        assertThat(TokensFile.read(file).findHolder(TOKEN)).isPresent();
     }
 }

@@ -255,7 +255,7 @@ class InventoryImportsTest {
     }
 
     private List<AuditEntry> audited(String fleet) {
-        return audit.list(0, 100, Optional.of("fleet:" + fleet));
+        return audit.listEntries(0, 100, Optional.of("fleet:" + fleet));
     }
 
     private InventoryImport run(String file) {

@@ -2,7 +2,7 @@ package io.convoy.plan.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.base.DurationWords;
+import io.convoy.base.DurationText;
 import io.convoy.plan.model.CassandraStep;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -158,9 +158,9 @@ class PlanMarkdownTest {
 
     @Test
     void durationsReadAsPeopleSayThem() {
-        assertThat(DurationWords.of(Duration.ZERO)).isEqualTo("0 s");
-        assertThat(DurationWords.of(Duration.ofSeconds(20))).isEqualTo("20 s");
-        assertThat(DurationWords.of(Duration.ofMinutes(61))).isEqualTo("1 h 1 min");
-        assertThat(DurationWords.of(Duration.ofHours(51).plusSeconds(5))).isEqualTo("2 d 3 h");
+        assertThat(DurationText.format(Duration.ZERO)).isEqualTo("0 s");
+        assertThat(DurationText.format(Duration.ofSeconds(20))).isEqualTo("20 s");
+        assertThat(DurationText.format(Duration.ofMinutes(61))).isEqualTo("1 h 1 min");
+        assertThat(DurationText.format(Duration.ofHours(51).plusSeconds(5))).isEqualTo("2 d 3 h");
     }
 }

@@ -79,7 +79,7 @@ class PlansTest {
         assertThat(approval.digest()).isEqualTo(plan.digest());
         assertThat(plans.approval(cluster)).contains(approval);
         assertThat(plans.approval(cluster, 1)).contains(approval);
-        assertThat(audit.list(0, 1000, Optional.of("cluster:" + cluster)))
+        assertThat(audit.listEntries(0, 1000, Optional.of("cluster:" + cluster)))
                 .extracting(entry -> entry.act().act())
                 .contains("plan.made", "plan.approved");
     }

@@ -1,6 +1,6 @@
 package io.convoy.simulation.forecast;
 
-import io.convoy.audit.AuditAct;
+import io.convoy.audit.AuditAction;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.model.Member;
 import java.time.Instant;
@@ -19,11 +19,11 @@ final class FleetLimit {
      * Returns the highest number of clusters that were migrating or soaking at once. The test fails if a cluster has
      * two runs at the same time.
      */
-    static int mostAtOnce(Roster roster, List<AuditAct> acts) {
+    static int mostAtOnce(Roster roster, List<AuditAction> acts) {
         Map<String, Instant> soaking = new HashMap<>();
         Set<String> moving = new HashSet<>();
         int most = 0;
-        for (AuditAct act : acts) {
+        for (AuditAction act : acts) {
             soaking.values().removeIf(until -> !until.isAfter(act.at()));
             if (act.act().equals("run.admitted")) {
                 if (!moving.add(act.subject())) {

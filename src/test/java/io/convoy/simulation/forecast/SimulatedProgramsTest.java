@@ -2,7 +2,7 @@ package io.convoy.simulation.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.audit.AuditAct;
+import io.convoy.audit.AuditAction;
 import io.convoy.audit.AuditEntry;
 import io.convoy.base.Digest;
 import io.convoy.history.rules.HistoryCheck;
@@ -74,15 +74,15 @@ class SimulatedProgramsTest {
         }
     }
 
-    private static void checkLimit(Roster roster, List<AuditAct> acts) {
+    private static void checkLimit(Roster roster, List<AuditAction> acts) {
         int most = roster.program().limits().clusters().orElseThrow();
         assertThat(FleetLimit.mostAtOnce(roster, acts)).isLessThanOrEqualTo(most);
     }
 
-    private static void checkHistory(List<AuditAct> acts) {
+    private static void checkHistory(List<AuditAction> acts) {
         HistoryCheck check = new HistoryCheck();
         long sequence = 0;
-        for (AuditAct act : acts) {
+        for (AuditAction act : acts) {
             check.add(new AuditEntry(++sequence, act, NO_CHAIN, NO_CHAIN));
         }
         HistoryReport report = check.report(acts.get(acts.size() - 1).at());
@@ -93,7 +93,7 @@ class SimulatedProgramsTest {
                         .count());
     }
 
-    private static List<AuditAct> history(Scenario scenario, long seed) {
+    private static List<AuditAction> history(Scenario scenario, long seed) {
         AuditTrail trail = new AuditTrail(scenario.roster(), scenario.odds().tempo());
         Simulator.run(scenario, seed, trail);
         return trail.acts();

@@ -64,7 +64,7 @@ class StartsTest {
         await().atMost(SOON)
                 .until(() ->
                         fleet.state(ready.get(1)).filter(RunState::isDriven).isPresent());
-        assertThat(audit.list(0, 100, Optional.of(ready.get(0).value())))
+        assertThat(audit.listEntries(0, 100, Optional.of(ready.get(0).value())))
                 .extracting(entry -> entry.act().act())
                 .contains("run.admitted");
     }

@@ -1,0 +1,124 @@
+package io.convoy.audit;
+
+import io.convoy.base.Actor;
+import io.convoy.base.SecretReference;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Periodically signs the audit log's head and appends the checkpoint to a file, which a database administrator cannot
+ * rewrite. Each checkpoint and each key change is also recorded in the audit log, so that subscribers keep copies
+ * elsewhere.
+ */
+@ApplicationScoped
+public class AuditCheckpointWriter {
+
+    private static final String CHECKPOINT_ACTION = "audit.checkpoint";
+    private static final String SUBJECT = "audit";
+
+    private final AuditLog auditLog;
+    private final Clock clock;
+    private final Path directory;
+    private final Optional<SecretReference> keyReference;
+    private Optional<AuditCheckpoint> lastCheckpoint = Optional.empty();
+
+    AuditCheckpointWriter(AuditLog auditLog, Clock clock, AuditConfig config) {
+        this.auditLog = auditLog;
+        this.clock = clock;
+        this.directory = config.directory();
+        this.keyReference = config.key().map(SecretReference::new);
+    }
+
+    /** Returns a signed checkpoint of the log's current head. */
+    public AuditCheckpoint signCurrentHead() {
+        return loadKey().signHead(auditLog.readHead(), clock.instant().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private CheckpointSigningKey loadKey() {
+        if (keyReference.isPresent()) {
+            return CheckpointSigningKey.parse(
+                    keyReference.get().readAsConfigured(System.getenv()), keyReference.get().value());
+        }
+        createDirectory();
+        return CheckpointSigningKey.loadOrCreate(directory.resolve("audit.key"));
+    }
+
+    @Scheduled(
+            every = "{convoy.audit.checkpoint-every:10m}",
+            identity = "audit-checkpoint",
+            concurrentExecution = ConcurrentExecution.SKIP)
+    synchronized void writeCheckpointIfGrown() {
+        long lastSequence = lastCheckpoint.map(AuditCheckpoint::sequence).orElse(0L);
+        boolean hasGrown = auditLog.listEntries(lastSequence, 2, Optional.empty()).stream()
+                .anyMatch(entry -> !entry.act().act().equals(CHECKPOINT_ACTION));
+        if (hasGrown) {
+            AuditCheckpoint checkpoint = signCurrentHead();
+            Optional<AuditCheckpoint> previousCheckpoint = lastCheckpoint.or(this::readLastCheckpoint);
+            appendToFile(checkpoint);
+            QuarkusTransaction.requiringNew().run(() -> recordInAuditLog(checkpoint, previousCheckpoint));
+            lastCheckpoint = Optional.of(checkpoint);
+        }
+    }
+
+    private void recordInAuditLog(AuditCheckpoint checkpoint, Optional<AuditCheckpoint> previousCheckpoint) {
+        previousCheckpoint.filter(earlier -> !earlier.publicKey().equals(checkpoint.publicKey()))
+                .ifPresent(earlier -> auditLog.record(
+                        Actor.CONVOY,
+                        "audit.key-changed",
+                        SUBJECT,
+                        Map.of("from", earlier.publicKey(), "to", checkpoint.publicKey())));
+        auditLog.record(Actor.CONVOY, CHECKPOINT_ACTION, SUBJECT, Map.of("checkpoint", checkpoint.toString()));
+    }
+
+    private Optional<AuditCheckpoint> readLastCheckpoint() {
+        try (Stream<String> lines = Files.lines(checkpointFile())) {
+            return lines.reduce((earlier, later) -> later).map(AuditCheckpoint::parse);
+        } catch (IOException | IllegalArgumentException e) {
+            // The file does not exist yet or is corrupt. Verifying the log against the file reports corruption.
+            return Optional.empty();
+        }
+    }
+
+    private void appendToFile(AuditCheckpoint checkpoint) {
+        createDirectory();
+        try {
+            Files.writeString(
+                    checkpointFile(),
+                    checkpoint + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND,
+                    StandardOpenOption.DSYNC);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The audit log's checkpoint cannot be written to " + directory, e);
+        }
+    }
+
+    private Path checkpointFile() {
+        return directory.resolve("audit.checkpoints");
+    }
+
+    private void createDirectory() {
+        try {
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "The directory for the audit log's checkpoints cannot be created: " + directory, e);
+        }
+    }
+}

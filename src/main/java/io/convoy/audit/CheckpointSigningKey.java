@@ -1,0 +1,94 @@
+package io.convoy.audit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * The Ed25519 key pair that signs audit checkpoints. Its file has two Base64 lines: the private key and the public key.
+ * A missing file is replaced by a new key pair.
+ */
+final class CheckpointSigningKey {
+
+    private final PrivateKey privateKey;
+    private final String publicKey;
+
+    private CheckpointSigningKey(PrivateKey privateKey, String publicKey) {
+        this.privateKey = privateKey;
+        this.publicKey = publicKey;
+    }
+
+    static CheckpointSigningKey loadOrCreate(Path file) {
+        try {
+            if (Files.notExists(file)) {
+                generateKeyFile(file);
+            }
+            return parse(Files.readString(file), file.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException("The key for the audit log's checkpoints cannot be stored in " + file, e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Java cannot generate a key for the audit log's checkpoints", e);
+        }
+    }
+
+    /**
+     * Parses the two lines of a key file.
+     *
+     * @param origin where the text comes from, for the error message
+     */
+    static CheckpointSigningKey parse(String text, String origin) {
+        List<String> lines = text.lines().toList();
+        try {
+            byte[] privateKeyBytes = Base64.getDecoder().decode(lines.get(0));
+            return new CheckpointSigningKey(
+                    KeyFactory.getInstance(AuditCheckpoint.ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(privateKeyBytes)),
+                    lines.get(1));
+        } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IllegalStateException(
+                    origin + " does not contain a key for the audit log's checkpoints: two lines, as in audit.key", e);
+        }
+    }
+
+    private static void generateKeyFile(Path file) throws IOException, GeneralSecurityException {
+        KeyPair keyPair = KeyPairGenerator.getInstance(AuditCheckpoint.ALGORITHM).generateKeyPair();
+        Base64.Encoder base64 = Base64.getEncoder();
+        String text = base64.encodeToString(keyPair.getPrivate().getEncoded()) + "\n"
+                + base64.encodeToString(keyPair.getPublic().getEncoded()) + "\n";
+        // A crash must not leave an empty key file, so the file gets its name last. Temporary files are private.
+        Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
+        try {
+            Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(draft, file);
+        } catch (FileAlreadyExistsException e) {
+            // Another instance has stored its key first, and this one uses that key too.
+            Files.delete(draft);
+        }
+    }
+
+    AuditCheckpoint signHead(AuditChainHead head, Instant signedAt) {
+        try {
+            Signature signature = Signature.getInstance(AuditCheckpoint.ALGORITHM);
+            signature.initSign(privateKey);
+            signature.update(AuditCheckpoint.formatSignedText(head.sequence(), head.hash(), signedAt, publicKey)
+                    .getBytes(StandardCharsets.UTF_8));
+            return new AuditCheckpoint(
+                    head.sequence(), head.hash(), signedAt, publicKey, Base64.getEncoder().encodeToString(signature.sign()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("The audit log's checkpoint cannot be signed", e);
+        }
+    }
+}

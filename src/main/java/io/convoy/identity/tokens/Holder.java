@@ -1,7 +1,0 @@
-package io.convoy.identity.tokens;
-
-import io.convoy.base.Actor;
-import io.convoy.identity.roles.Grants;
-
-/** The actor that a token identifies, with the token's grants. */
-public record Holder(Actor actor, Grants grants) {}

@@ -1,0 +1,101 @@
+package io.convoy.identity.tokens;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.github.benmanes.caffeine.cache.Ticker;
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Rate-limits clients that send unknown tokens, and reports them in the audit record.
+ *
+ * <p>Attempts are counted per client address. Behind a proxy all clients share one address, so valid tokens are never
+ * throttled: once an address exceeds the limit, only tokens with an unknown id are rejected without a database query.
+ */
+@ApplicationScoped
+public class UnknownTokenLimiter {
+
+    /** The number of failed attempts that one address may make within {@link #WINDOW}. */
+    static final int MAX_ATTEMPTS = 60;
+
+    static final Duration WINDOW = Duration.ofMinutes(1);
+
+    /**
+     * The maximum number of addresses written to the audit record within {@link #AUDIT_PERIOD}. Each is written once.
+     */
+    static final int MAX_AUDITED_ADDRESSES = 20;
+
+    private static final Duration AUDIT_PERIOD = Duration.ofMinutes(10);
+    private static final Duration ID_CACHE_TTL = Duration.ofSeconds(10);
+    private static final int MAX_TRACKED_ADDRESSES = 100_000;
+
+    private final Cache<String, AtomicInteger> attemptsByAddress;
+    private final LoadingCache<String, Set<String>> tokenIds;
+    private final Cache<String, Boolean> auditedAddresses;
+    private final TokenService tokens;
+    private final AuditLog audit;
+
+    UnknownTokenLimiter(TokenService tokens, AuditLog audit, Clock clock) {
+        this.tokens = tokens;
+        this.audit = audit;
+        this.attemptsByAddress = newCacheBuilder(WINDOW, clock).maximumSize(MAX_TRACKED_ADDRESSES).build();
+        this.tokenIds = newCacheBuilder(ID_CACHE_TTL, clock).build(key -> tokens.listIds());
+        this.auditedAddresses = newCacheBuilder(AUDIT_PERIOD, clock).build();
+    }
+
+    private static Caffeine<Object, Object> newCacheBuilder(Duration timeToLive, Clock clock) {
+        Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        // Evict in the caller's thread, because the size estimate below would otherwise include expired entries.
+        return Caffeine.newBuilder().ticker(ticker).executor(Runnable::run).expireAfterWrite(timeToLive);
+    }
+
+    /**
+     * Returns the token's holder; empty if the token is unknown, or if the address is over its limit and the token's id
+     * is not in the cache.
+     */
+    public Optional<TokenHolder> findHolder(TokenText token, String address) {
+        boolean shouldLookUp = !hasTooManyAttempts(address) || tokenIds.get("all").contains(token.id());
+        return shouldLookUp ? tokens.findHolder(token) : Optional.empty();
+    }
+
+    private boolean hasTooManyAttempts(String address) {
+        return Optional.ofNullable(attemptsByAddress.getIfPresent(address))
+                .filter(count -> count.get() >= MAX_ATTEMPTS)
+                .isPresent();
+    }
+
+    /**
+     * Counts one attempt with an unknown token.
+     *
+     * @return how long the client has to wait before its next attempt; empty if it is still within the limit
+     */
+    public Optional<Duration> recordFailedAttempt(String address) {
+        attemptsByAddress.get(address, key -> new AtomicInteger()).incrementAndGet();
+        if (tryReserveAuditEntry(address)) {
+            // Use a worker thread, because the event loop that reads requests must never block on the database.
+            Infrastructure.getDefaultWorkerPool()
+                    .execute(() -> QuarkusTransaction.requiringNew().run(() -> writeAuditEntry(address)));
+        }
+        return hasTooManyAttempts(address) ? Optional.of(WINDOW) : Optional.empty();
+    }
+
+    private boolean tryReserveAuditEntry(String address) {
+        auditedAddresses.cleanUp();
+        return auditedAddresses.estimatedSize() < MAX_AUDITED_ADDRESSES && auditedAddresses.asMap().putIfAbsent(address, true) == null;
+    }
+
+    private void writeAuditEntry(String address) {
+        audit.record(Actor.CONVOY, "access.unknown-token", "access", Map.of("from", address));
+    }
+}
