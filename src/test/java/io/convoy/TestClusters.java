@@ -12,7 +12,7 @@ import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +38,9 @@ public final class TestClusters {
                         Optional.empty()),
                 List.of(source),
                 Optional.of(new Access(List.of(new Endpoint("10.0.0.1", 9042)), Optional.empty(), Optional.empty())),
-                Optional.of(new Target(
+                Optional.of(new MigrationTarget(
                         "cassandra-add-datacenter",
-                        List.of(new Target.TargetDatacenter(target, Optional.of("dc_old"))),
+                        List.of(new MigrationTarget.TargetDatacenter(target, Optional.of("dc_old"))),
                         Optional.empty())));
     }
 

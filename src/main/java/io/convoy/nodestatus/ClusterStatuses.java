@@ -4,7 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.hooks.permits.SchemaPermissions;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.store.MovedClusters;
+import io.convoy.inventory.store.MigratedClusterStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -30,14 +30,14 @@ class ClusterStatuses {
     private final StatusStore store;
     private final SchemaPermissions permissions;
     private final NodeStatusConfig config;
-    private final MovedClusters moved;
+    private final MigratedClusterStore moved;
     private final Clock clock;
 
     ClusterStatuses(
             StatusStore store,
             SchemaPermissions permissions,
             NodeStatusConfig config,
-            MovedClusters moved,
+            MigratedClusterStore moved,
             Clock clock) {
         this.store = store;
         this.permissions = permissions;

@@ -4,7 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Node;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -143,7 +143,7 @@ final class NodeList {
     private Stream<Datacenter> planned() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(Target.TargetDatacenter::datacenter);
+                .map(MigrationTarget.TargetDatacenter::datacenter);
     }
 
     /** Matches inventory nodes against the nodes that are already listed. */

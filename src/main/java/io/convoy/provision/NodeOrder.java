@@ -3,7 +3,7 @@ package io.convoy.provision;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
@@ -128,9 +128,9 @@ public record NodeOrder(
         }
 
         private static Placement of(Cluster cluster, String datacenter, PlannedNode node) {
-            Optional<Datacenter> known = cluster.datacenter(datacenter).or(() -> cluster.target().stream()
+            Optional<Datacenter> known = cluster.findDatacenter(datacenter).or(() -> cluster.target().stream()
                     .flatMap(target -> target.datacenters().stream())
-                    .map(Target.TargetDatacenter::datacenter)
+                    .map(MigrationTarget.TargetDatacenter::datacenter)
                     .filter(planned -> planned.name().equals(datacenter))
                     .findFirst());
             return new Placement(

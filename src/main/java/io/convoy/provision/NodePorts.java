@@ -6,8 +6,8 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.Kind;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.plan.model.PlannedNode;
 import java.util.Arrays;
 import java.util.List;
@@ -60,10 +60,10 @@ public final class NodePorts {
             return new TreeMap<>(Map.of(CONTROLLER, DEFAULT_CONTROLLER_PORT));
         } else if (software.equals(cluster.kind().word())) {
             List<Endpoint> endpoints = Stream.concat(
-                            cluster.access().stream(), cluster.target().flatMap(Target::access).stream())
+                            cluster.access().stream(), cluster.target().flatMap(MigrationTarget::access).stream())
                     .flatMap(access -> access.contactPoints().stream())
                     .toList();
-            portOf(node, endpoints).ifPresent(port -> ports.put(cluster.kind() == Kind.KAFKA ? CLIENT : CQL, port));
+            portOf(node, endpoints).ifPresent(port -> ports.put(cluster.kind() == ClusterKind.KAFKA ? CLIENT : CQL, port));
             cluster.access().flatMap(Access::jmx).ifPresent(jmx -> ports.put(JMX, jmx.port()));
         }
         return ports;
@@ -72,7 +72,7 @@ public final class NodePorts {
     private static boolean isDedicatedController(Cluster cluster, PlannedNode node) {
         Stream<Datacenter> planned = cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(Target.TargetDatacenter::datacenter);
+                .map(MigrationTarget.TargetDatacenter::datacenter);
         return Stream.concat(cluster.datacenters().stream(), planned)
                 .flatMap(datacenter -> datacenter.controllerNodes(cluster.name()).stream())
                 .anyMatch(controller -> controller.name().equals(node.name()));

@@ -1,7 +1,7 @@
 package io.convoy.provision;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,10 +88,10 @@ public final class SettingsComparison {
     public List<String> evidence() {
         List<String> lines = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            lines.add("Compared " + Counted.of(keys.size(), "setting") + " on " + String.join(", ", nodes) + ": "
+            lines.add("Compared " + Plurals.format(keys.size(), "setting") + " on " + String.join(", ", nodes) + ": "
                     + (critical.isEmpty()
                             ? "no critical difference"
-                            : Counted.of(critical.size(), "critical difference")));
+                            : Plurals.format(critical.size(), "critical difference")));
         }
         describe(critical).forEach(line -> lines.add("Critical difference: " + line));
         describe(other).forEach(line -> lines.add("Other difference: " + line));

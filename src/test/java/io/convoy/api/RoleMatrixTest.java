@@ -70,7 +70,7 @@ class RoleMatrixTest {
                 assertThat(ask(operation, foreign, token))
                         .as("%s of another tenant", operation)
                         .isEqualTo(
-                                new Answer(404, InventoryStore.unknown(foreign).detail(), ""));
+                                new Answer(404, InventoryStore.clusterNotFound(foreign).detail(), ""));
             } else if (operation.path().contains("/runs/{id}")) {
                 assertThat(ask(operation, own, token).status()).isEqualTo(404);
             } else {

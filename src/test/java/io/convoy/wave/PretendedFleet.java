@@ -10,7 +10,7 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StaleEpoch;
 import io.convoy.execution.store.RunStore;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.store.InventoryImports;
+import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.plan.review.Plans;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -42,13 +42,13 @@ public class PretendedFleet {
 
     private final String name = "pretend-" + UUID.randomUUID().toString().substring(0, 8);
     private final List<ClusterName> all = new ArrayList<>();
-    private final InventoryImports imports;
+    private final InventoryImporter imports;
     private final Plans plans;
     private final Runs runs;
     private final RunStore store;
     private final Clock clock;
 
-    PretendedFleet(InventoryImports imports, Plans plans, Runs runs, RunStore store, Clock clock) {
+    PretendedFleet(InventoryImporter imports, Plans plans, Runs runs, RunStore store, Clock clock) {
         this.imports = imports;
         this.plans = plans;
         this.runs = runs;
@@ -64,7 +64,7 @@ public class PretendedFleet {
         StringBuilder file =
                 new StringBuilder("apiVersion: convoy/v1\nkind: Inventory\nfleet: " + name + "\nclusters:\n");
         clusters.forEach(cluster -> file.append(CLUSTER.formatted(cluster, length, name)));
-        imports.run(ANN, ImportFormat.YAML, file.toString().getBytes(StandardCharsets.UTF_8), Optional.empty());
+        imports.importFleet(ANN, ImportFormat.YAML, file.toString().getBytes(StandardCharsets.UTF_8), Optional.empty());
         all.addAll(clusters);
         return clusters;
     }

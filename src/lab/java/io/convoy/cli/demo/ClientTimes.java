@@ -1,6 +1,6 @@
 package io.convoy.cli.demo;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.lab.witness.WitnessReport;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +48,7 @@ record ClientTimes(String software, long lost, List<WitnessReport.Phase> phases)
                     "Requests already failed as often before the move: this machine is too slow for the clients of"
                             + " " + software + ". Stop other programs and try again");
         }
-        return Optional.of(Counted.of(failed, "request") + " of " + software
+        return Optional.of(Plurals.format(failed, "request") + " of " + software
                 + "'s clients failed, more often during the move than before. The"
                 + " cause is Convoy or a busy machine: compare the phases and the machine's load");
     }

@@ -36,7 +36,7 @@ public class ClusterPlaces {
 
     Map<ClusterName, FleetLocation> all() {
         Map<ClusterName, String> waves = waves();
-        return inventory.all().stream().collect(toMap(Cluster::name, cluster -> place(cluster, waves)));
+        return inventory.listClusters().stream().collect(toMap(Cluster::name, cluster -> place(cluster, waves)));
     }
 
     private Map<ClusterName, String> waves() {

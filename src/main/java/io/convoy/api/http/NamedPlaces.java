@@ -52,7 +52,7 @@ class NamedPlaces {
                 Optional.of(text).filter(ClusterName::isValid).map(ClusterName::new);
         FleetLocation place = name.flatMap(clusters::of).orElse(FleetLocation.FLEET);
         if (!grants.canSee(place)) {
-            throw InventoryStore.unknown(text);
+            throw InventoryStore.clusterNotFound(text);
         }
         return place;
     }

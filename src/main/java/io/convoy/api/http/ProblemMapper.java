@@ -96,7 +96,7 @@ class ProblemMapper {
                 .sorted()
                 .toList();
         return "Unknown key '" + unknown.getPropertyName() + "': "
-                + NearestWord.to(unknown.getPropertyName(), known)
+                + NearestWord.find(unknown.getPropertyName(), known)
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse("known here are " + String.join(", ", known));
     }

@@ -47,7 +47,7 @@ class QueryParameters {
 
     private static Response refusal(String name, Set<String> admitted, String path) {
         String advice = admitted.isEmpty() ? "there is none here" : "known here are " + String.join(", ", admitted);
-        Optional<String> near = NearestWord.to(name, admitted);
+        Optional<String> near = NearestWord.find(name, admitted);
         String said = near.map(word -> "did you mean '" + word + "'?").orElse(advice);
         return Problems.of(400, "Unknown query parameter '" + name + "': " + said, path);
     }

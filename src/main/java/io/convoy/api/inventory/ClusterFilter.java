@@ -2,7 +2,7 @@ package io.convoy.api.inventory;
 
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.store.ClusterQuery;
 import io.convoy.program.selection.Condition;
 import io.convoy.program.selection.DurationModel;
@@ -54,9 +54,9 @@ public record ClusterFilter(
         return Optional.ofNullable(value).filter(text -> !text.isBlank());
     }
 
-    private static Kind parse(String kind) {
+    private static ClusterKind parse(String kind) {
         try {
-            return Kind.parse(kind);
+            return ClusterKind.parse(kind);
         } catch (IllegalArgumentException e) {
             throw Refusal.invalidAt("", String.valueOf(e.getMessage()));
         }

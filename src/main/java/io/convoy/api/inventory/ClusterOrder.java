@@ -55,7 +55,7 @@ record ClusterOrder(Key key, boolean descending) {
 
     private static String near(String word) {
         List<String> known = Arrays.stream(Key.values()).map(Key::word).toList();
-        return NearestWord.to(word, known)
+        return NearestWord.find(word, known)
                 .map(near -> "did you mean " + near + "?")
                 .orElse("write one of " + String.join(", ", known));
     }

@@ -2,7 +2,7 @@ package io.convoy.api.inventory;
 
 import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public record ClusterSummary(
                         .toList(),
                 cluster.nodeCount(),
                 cluster.dataSize().map(ByteSize::bytes).orElse(null),
-                cluster.target().map(Target::strategy).orElse(null),
+                cluster.target().map(MigrationTarget::strategy).orElse(null),
                 progress.waveOf(cluster.name()).orElse(null),
                 progress.stateOf(cluster.name()));
     }

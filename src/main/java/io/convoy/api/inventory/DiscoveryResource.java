@@ -2,7 +2,7 @@ package io.convoy.api.inventory;
 
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.discovery.Discoveries;
+import io.convoy.inventory.discovery.DiscoveryService;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.model.Fleet;
 import jakarta.ws.rs.Consumes;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Inventory")
 class DiscoveryResource {
 
-    private final Discoveries discoveries;
+    private final DiscoveryService discoveries;
 
-    DiscoveryResource(Discoveries discoveries) {
+    DiscoveryResource(DiscoveryService discoveries) {
         this.discoveries = discoveries;
     }
 
@@ -39,11 +39,11 @@ class DiscoveryResource {
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
     public String yaml(@Nullable DiscoveryRequest request) {
         Fleet fleet = discovered(request);
-        String comments = discoveries.warnings(request == null ? "" : request.where(), fleet).stream()
+        String comments = discoveries.findWarnings(request == null ? "" : request.where(), fleet).stream()
                 // A warning may quote a node, whose text must not break out of the YAML comment.
                 .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
                 .collect(Collectors.joining());
-        return comments + InventoryExport.yaml(fleet);
+        return comments + InventoryExport.toYaml(fleet);
     }
 
     @POST
@@ -52,11 +52,11 @@ class DiscoveryResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(hidden = true)
     public String json(@Nullable DiscoveryRequest request) {
-        return InventoryExport.json(discovered(request));
+        return InventoryExport.toJson(discovered(request));
     }
 
     private Fleet discovered(@Nullable DiscoveryRequest request) {
         DiscoveryRequest asked = request == null ? new DiscoveryRequest(null, null, null) : request;
-        return discoveries.discover(asked.where(), asked.way());
+        return discoveries.discoverFleet(asked.where(), asked.way());
     }
 }

@@ -51,7 +51,7 @@ public class FleetList {
         long version = inventory.version();
         Read known = read;
         if (known.version() != version) {
-            known = new Read(version, inventory.all());
+            known = new Read(version, inventory.listClusters());
             read = known;
         }
         return known.clusters();

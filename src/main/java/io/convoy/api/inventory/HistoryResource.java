@@ -27,6 +27,6 @@ class HistoryResource {
     @Needs(Permission.FLEET_READ)
     @Operation(summary = "The last twenty imports that changed facts of the cluster, newest first")
     public Page<ClusterHistory.ImportedChange> history(@PathParam("name") String name) {
-        return new Page<>(history.of(clusters.named(name).cluster().name()), null);
+        return new Page<>(history.listRecentChanges(clusters.named(name).cluster().name()), null);
     }
 }

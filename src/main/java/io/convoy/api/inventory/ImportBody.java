@@ -2,7 +2,7 @@ package io.convoy.api.inventory;
 
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.document.FieldChange;
-import io.convoy.inventory.store.InventoryImport;
+import io.convoy.inventory.store.ImportResult;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ public record ImportBody(
         }
     }
 
-    static ImportBody of(InventoryImport result) {
+    static ImportBody of(ImportResult result) {
         return new ImportBody(
                 result.fleet(),
                 names(result.added()),
@@ -92,7 +92,7 @@ public record ImportBody(
                 result.report().recognisedAs(),
                 result.report().understood(),
                 result.report().guessed(),
-                result.report().left(),
+                result.report().ignored(),
                 result.report().questions(),
                 result.dryRun());
     }

@@ -3,7 +3,7 @@ package io.convoy.api.inventory;
 import io.convoy.api.http.YesOrNo;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.store.Removal;
+import io.convoy.inventory.store.RemovalPolicy;
 import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +46,11 @@ record ImportOptions(
         return fleetName();
     }
 
-    Removal removal() {
+    RemovalPolicy removal() {
         if (confirm != null && !confirm.matches("\\d{1,9}")) {
             throw Refusal.invalidAt("", "confirm is the number of clusters that are removed");
         }
-        return new Removal(
+        return new RemovalPolicy(
                 YesOrNo.of("prune", prune), Optional.ofNullable(confirm).map(Integer::valueOf));
     }
 }

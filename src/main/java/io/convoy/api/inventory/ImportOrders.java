@@ -4,11 +4,11 @@ import io.convoy.api.http.CallerIdentity;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.FleetLocation;
-import io.convoy.inventory.binding.Sources;
-import io.convoy.inventory.discovery.ImportedLogins;
-import io.convoy.inventory.store.InventoryImport;
-import io.convoy.inventory.store.InventoryImports;
-import io.convoy.inventory.store.Removal;
+import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.discovery.ImportCredentialsCheck;
+import io.convoy.inventory.store.ImportResult;
+import io.convoy.inventory.store.InventoryImporter;
+import io.convoy.inventory.store.RemovalPolicy;
 import io.convoy.plan.review.Plans;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -18,33 +18,33 @@ import java.util.Set;
 @ApplicationScoped
 public class ImportOrders {
 
-    private final InventoryImports imports;
-    private final ImportedLogins logins;
+    private final InventoryImporter imports;
+    private final ImportCredentialsCheck logins;
     private final Plans plans;
     private final CallerIdentity caller;
 
-    ImportOrders(InventoryImports imports, ImportedLogins logins, Plans plans, CallerIdentity caller) {
+    ImportOrders(InventoryImporter imports, ImportCredentialsCheck logins, Plans plans, CallerIdentity caller) {
         this.imports = imports;
         this.logins = logins;
         this.plans = plans;
         this.caller = caller;
     }
 
-    public InventoryImport preview(Sources sources, Optional<String> fleet, Removal removal) {
+    public ImportResult preview(ImportSources sources, Optional<String> fleet, RemovalPolicy removal) {
         checkLogins(sources, fleet);
-        return imports.preview(sources, fleet, removal);
+        return imports.previewImport(sources, fleet, removal);
     }
 
-    public InventoryImport run(Sources sources, Optional<String> fleet, Removal removal) {
+    public ImportResult run(ImportSources sources, Optional<String> fleet, RemovalPolicy removal) {
         checkLogins(sources, fleet);
-        return imports.run(caller.actor(), sources, fleet, removal);
+        return imports.importFleet(caller.actor(), sources, fleet, removal);
     }
 
-    private void checkLogins(Sources sources, Optional<String> fleet) {
+    private void checkLogins(ImportSources sources, Optional<String> fleet) {
         if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
             Set<ClusterName> planned = plans.planned();
-            logins.check(
-                    imports.read(sources, fleet),
+            logins.requireAllowedDestinations(
+                    imports.readFleet(sources, fleet),
                     cluster -> planned.contains(cluster)
                             && !plans.approvals(cluster).isEmpty());
         }

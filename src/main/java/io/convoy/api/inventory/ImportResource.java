@@ -3,9 +3,9 @@ package io.convoy.api.inventory;
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.SourceFile;
-import io.convoy.inventory.binding.Sources;
+import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.document.InventoryExport;
-import io.convoy.inventory.store.InventoryImports;
+import io.convoy.inventory.store.InventoryImporter;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -28,10 +28,10 @@ class ImportResource {
 
     private static final String YAML = "application/yaml;qs=0.5";
 
-    private final InventoryImports imports;
+    private final InventoryImporter imports;
     private final ImportOrders orders;
 
-    ImportResource(InventoryImports imports, ImportOrders orders) {
+    ImportResource(InventoryImporter imports, ImportOrders orders) {
         this.imports = imports;
         this.orders = orders;
     }
@@ -92,19 +92,19 @@ class ImportResource {
         return converted(UploadedFiles.sources(options, files, mapping), options);
     }
 
-    private static Sources one(ImportOptions options, byte @Nullable [] file) {
+    private static ImportSources one(ImportOptions options, byte @Nullable [] file) {
         SourceFile body = new SourceFile("", file == null ? new byte[0] : file);
-        return new Sources(List.of(body), options.knownFormat(), Optional.empty());
+        return new ImportSources(List.of(body), options.knownFormat(), Optional.empty());
     }
 
-    private ImportBody run(Sources sources, ImportOptions options) {
+    private ImportBody run(ImportSources sources, ImportOptions options) {
         return ImportBody.of(
                 options.isDryRun()
                         ? orders.preview(sources, options.fleetName(), options.removal())
                         : orders.run(sources, options.fleetName(), options.removal()));
     }
 
-    private String converted(Sources sources, ImportOptions options) {
-        return InventoryExport.yaml(imports.read(sources, options.forReadingOnly()));
+    private String converted(ImportSources sources, ImportOptions options) {
+        return InventoryExport.toYaml(imports.readFleet(sources, options.forReadingOnly()));
     }
 }

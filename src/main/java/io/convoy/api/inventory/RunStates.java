@@ -37,7 +37,7 @@ public final class RunStates {
         }
         String state = given.toUpperCase(Locale.ROOT);
         if (!KNOWN.contains(state)) {
-            String near = NearestWord.to(state, KNOWN)
+            String near = NearestWord.find(state, KNOWN)
                     .map(word -> "did you mean " + word + "?")
                     .orElse("write one of " + String.join(", ", KNOWN));
             throw Refusal.invalidAt("", "'" + given + "' is not a state: " + near);

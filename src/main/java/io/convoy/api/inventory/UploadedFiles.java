@@ -2,7 +2,7 @@ package io.convoy.api.inventory;
 
 import io.convoy.base.Refusal;
 import io.convoy.inventory.binding.SourceFile;
-import io.convoy.inventory.binding.Sources;
+import io.convoy.inventory.binding.ImportSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,11 +16,11 @@ final class UploadedFiles {
 
     private UploadedFiles() {}
 
-    static Sources sources(ImportOptions options, List<FileUpload> files, @Nullable FileUpload mapping) {
+    static ImportSources sources(ImportOptions options, List<FileUpload> files, @Nullable FileUpload mapping) {
         if (files.isEmpty()) {
             throw Refusal.invalidAt("", "The form has no part 'file' with a file in it");
         }
-        return new Sources(
+        return new ImportSources(
                 files.stream().map(UploadedFiles::file).toList(),
                 options.knownFormat(),
                 Optional.ofNullable(mapping).map(UploadedFiles::file));

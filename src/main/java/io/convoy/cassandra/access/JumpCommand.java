@@ -35,7 +35,7 @@ public record JumpCommand(String name, List<String> words) {
     public HostSockets to(String cluster, String address) {
         return port -> open(words.stream()
                 .map(word -> word.replace("{cluster}", cluster)
-                        .replace("{address}", Endpoint.host(address))
+                        .replace("{address}", Endpoint.normalizeHost(address))
                         .replace("{port}", Integer.toString(port)))
                 .toList());
     }

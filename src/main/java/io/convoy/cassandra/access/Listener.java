@@ -1,7 +1,7 @@
 package io.convoy.cassandra.access;
 
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.convoy.cassandra.access;
 
 import io.convoy.inventory.keys.TlsContexts;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import io.convoy.jmx.TlsSockets;
 import io.convoy.jmx.HostSockets;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public record NodeSockets(Listener listener, HostSockets way, TlsContexts contex
      */
     public SSLContext context(Tls tls) throws IOException {
         try {
-            return contexts.of(tls);
+            return contexts.getContext(tls);
         } catch (TlsContexts.UnusableStoreException e) {
             throw new IOException(listener.place() + "." + e.getMessage());
         }

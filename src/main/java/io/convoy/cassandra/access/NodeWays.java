@@ -5,8 +5,8 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Route;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import io.convoy.jmx.HostSockets;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public record NodeWays(
 
     /** Returns the socket factory for a node's CQL port, given the endpoint that the ring advertises. */
     public NodeSockets cql(Endpoint endpoint) {
-        Endpoint reached = new Endpoint(route().to(endpoint.host()), endpoint.port());
+        Endpoint reached = new Endpoint(route().translateAddress(endpoint.host()), endpoint.port());
         return new NodeSockets(
                 Listener.cql(reached, route().tls()), HostSockets.directTo(reached.host(), limit), contexts);
     }
@@ -40,8 +40,8 @@ public record NodeWays(
     /** Returns the socket factory for a node's JMX port, given the address by which its peers know it. */
     public NodeSockets jmx(String address) {
         Optional<Jmx> jmx = cluster.access().flatMap(Access::jmx);
-        Endpoint reached = new Endpoint(route().to(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
-        Optional<Tls> tls = jmx.flatMap(Jmx::tls).map(own -> own.orStoresOf(route().tls()));
+        Endpoint reached = new Endpoint(route().translateAddress(address), jmx.map(Jmx::port).orElse(Jmx.DEFAULT_PORT));
+        Optional<Tls> tls = jmx.flatMap(Jmx::tls).map(own -> own.withFallbackStores(route().tls()));
         HostSockets way = jmx.flatMap(Jmx::command)
                 .map(name -> name.equals(PORT_FORWARD) ? forwarding.apply(address) : command(name, reached.host()))
                 .orElseGet(() -> HostSockets.directTo(reached.host(), limit));
@@ -59,7 +59,7 @@ public record NodeWays(
                 };
     }
 
-    private Route route() {
-        return cluster.access().map(Access::route).orElse(Route.PLAIN);
+    private NodeRoute route() {
+        return cluster.access().map(Access::route).orElse(NodeRoute.DIRECT);
     }
 }

@@ -5,7 +5,7 @@ import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -116,7 +116,7 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
     }
 
     private static Outcome done(String datacenter, ClientLog log) {
-        String nodes = "The " + Counted.of(log.latest().nodes().size(), "node") + " of " + datacenter
+        String nodes = "The " + Plurals.format(log.latest().nodes().size(), "node") + " of " + datacenter
                 + " that could be read counted ";
         return Outcome.done(log.lastRequest()
                 .map(last -> nodes + "requests for " + ClientMessages.listRequests(log.requests()) + ", and none since "

@@ -5,7 +5,7 @@ import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -194,10 +194,10 @@ record ClientLog(
                         + ", up to twice the number of its messages, and are not counted.");
             }
         });
-        requests.forEach((table, count) -> rows.add(List.of(table, "", Counted.of(count, "request"))));
+        requests.forEach((table, count) -> rows.add(List.of(table, "", Plurals.format(count, "request"))));
         if (requests.isEmpty()) {
             rows.add(
-                    List.of("tables of applications", Counted.of(latest.nodes().size(), "node"), "no request counted"));
+                    List.of("tables of applications", Plurals.format(latest.nodes().size(), "node"), "no request counted"));
         }
         unobserved.addAll(gaps);
         return new Measurement(

@@ -6,7 +6,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -127,7 +127,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
 
     private static Outcome done(ProveNoClients step, ClientSample sample, Instant quietSince, StepContext context) {
         List<String> evidence = new ArrayList<>();
-        String nodes = Counted.of(sample.nodes().size(), "node") + " of " + step.datacenter();
+        String nodes = Plurals.format(sample.nodes().size(), "node") + " of " + step.datacenter();
         evidence.add("From " + DurationText.formatInstant(quietSince) + " to " + DurationText.formatInstant(sample.taken())
                 + " the " + nodes + " counted no request for a table of an application, waived clients aside");
         if (sample.distinctClients().isEmpty()) {

@@ -6,7 +6,7 @@ import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.access.NodeWays;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Patience;
-import io.convoy.inventory.discovery.CredentialsRoute;
+import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
@@ -120,8 +120,8 @@ public final class CassandraConnections implements AutoCloseable {
     }
 
     private static Optional<String> objection(NodeSockets sockets) {
-        return CredentialsRoute.configured()
-                .objection(sockets.listener().endpoint().host());
+        return CredentialsPolicy.fromConfig()
+                .findObjection(sockets.listener().endpoint().host());
     }
 
     private JmxNode.Target jmxTarget(Cluster cluster, String address, NodeSockets sockets) {

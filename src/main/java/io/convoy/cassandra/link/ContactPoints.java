@@ -5,7 +5,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -20,7 +20,7 @@ import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Patience;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

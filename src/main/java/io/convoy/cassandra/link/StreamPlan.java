@@ -82,6 +82,6 @@ public record StreamPlan(
     private static String withoutPort(String peer) {
         String address = peer.substring(peer.indexOf('/') + 1);
         int colon = address.lastIndexOf(':');
-        return Endpoint.host((colon < 0 ? address : address.substring(0, colon)).replaceAll("[\\[\\]]", ""));
+        return Endpoint.normalizeHost((colon < 0 ? address : address.substring(0, colon)).replaceAll("[\\[\\]]", ""));
     }
 }

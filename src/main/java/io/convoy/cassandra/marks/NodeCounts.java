@@ -126,7 +126,7 @@ public record NodeCounts(
     static String address(String metric) {
         String written = metric.substring(NOT_KEPT.length()).replaceAll("^.*/", "");
         if (written.startsWith("[")) {
-            return Endpoint.host(written.substring(1, written.indexOf(']')).replace('.', ':'));
+            return Endpoint.normalizeHost(written.substring(1, written.indexOf(']')).replace('.', ':'));
         }
         return written.replaceAll("\\.\\d+$", "");
     }

@@ -10,7 +10,7 @@ import io.convoy.cassandra.settings.TokenOwnership;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckOwnership;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -62,7 +62,7 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
         Map.Entry<String, Double> fullest = Collections.max(shares.entrySet(), Map.Entry.comparingByValue());
         double balanced = TokenLayout.of(racks, step.replicas()).largestShare();
         String measured =
-                "With " + Counted.of(step.replicas(), "replica") + ", the nodes of " + step.datacenter() + " own from "
+                "With " + Plurals.format(step.replicas(), "replica") + ", the nodes of " + step.datacenter() + " own from "
                         + percent(Collections.min(shares.values())) + " to " + percent(fullest.getValue()) + " ("
                         + fullest.getKey()
                         + ") of the data; with balanced tokens in these racks, the fullest owns " + percent(balanced);

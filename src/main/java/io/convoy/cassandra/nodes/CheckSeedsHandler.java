@@ -12,7 +12,7 @@ import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckSeeds;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         List<String> evidence = new ArrayList<>();
         evidence.add(
                 stranded.isEmpty()
-                        ? "Of " + Counted.of(nodes.given().size(), "node")
+                        ? "Of " + Plurals.format(nodes.given().size(), "node")
                                 + " that answered, each has a seed that is in the ring"
                         : "Accepted that no seed of " + String.join(", ", stranded) + " is in the ring: "
                                 + acceptance.reason().orElse(""));

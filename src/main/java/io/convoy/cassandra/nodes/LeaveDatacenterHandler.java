@@ -13,7 +13,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -79,7 +79,7 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Leavi
         if (state.failed()) {
             return Outcome.retry(state.words());
         }
-        String detail = Counted.of(members.size(), "node") + " of " + step.datacenter()
+        String detail = Plurals.format(members.size(), "node") + " of " + step.datacenter()
                 + (members.size() == 1 ? " is still a member; " : " are still members; ") + state.words();
         return Outcome.waiting(detail, LOOK_AGAIN);
     }

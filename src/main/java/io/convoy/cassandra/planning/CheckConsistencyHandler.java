@@ -12,7 +12,7 @@ import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;
@@ -97,7 +97,7 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
                                 "transactions",
                                 keyspace,
                                 "Its replicas have counted "
-                                        + Counted.of(habits.prepares().getOrDefault(keyspace, 0L), "Paxos round")
+                                        + Plurals.format(habits.prepares().getOrDefault(keyspace, 0L), "Paxos round")
                                         + " since they were started."))
                         .toList(),
                 LOOK_AGAIN);
@@ -116,7 +116,7 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
                 "Lightweight transactions before the cutover",
                 context.now(),
                 "CasPrepareLatency of each keyspace, summed over "
-                        + Counted.of(habits.everything().size(), "node") + ". A keyspace without any is not listed.",
+                        + Plurals.format(habits.everything().size(), "node") + ". A keyspace without any is not listed.",
                 List.of("Keyspace", "Paxos rounds", "Treatment"),
                 rows,
                 List.of(
@@ -125,7 +125,7 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
 
     private static Outcome done(ClientHabits habits, List<Finding> findings) {
         String compared =
-                "The request counters of " + Counted.of(habits.lately().size(), "node") + ", read twice "
+                "The request counters of " + Plurals.format(habits.lately().size(), "node") + ", read twice "
                         + habits.over().toSeconds()
                         + " s apart, show no more requests at QUORUM, SERIAL or ALL than Cassandra itself and tools explain";
         return findings.isEmpty()

@@ -2,8 +2,8 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.Cutover;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.Cutover;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
@@ -190,7 +190,7 @@ final class ClientMove {
                 .orElseGet(() -> new Gate(question));
     }
 
-    private static Step webhook(Target.Webhook hook, String purpose) {
+    private static Step webhook(MigrationTarget.Webhook hook, String purpose) {
         return new Webhook(hook.url(), hook.secret(), purpose);
     }
 

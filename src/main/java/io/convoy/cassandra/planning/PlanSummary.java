@@ -2,7 +2,7 @@ package io.convoy.cassandra.planning;
 
 import io.convoy.cassandra.preflight.ClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,11 +25,11 @@ final class PlanSummary {
     private static String begin(DatacenterMigration move) {
         String target = move.targetName();
         int nodes = move.targetNodes().size();
-        return "Datacenter " + target + " (" + Counted.of(nodes, "node") + ", "
+        return "Datacenter " + target + " (" + Plurals.format(nodes, "node") + ", "
                 + move.target().provider() + " "
                 + move.target().region() + ") joins cluster " + move.cluster().name() + " beside " + move.source()
                 + " ("
-                + Counted.of(move.sourceNodes().size(), "node") + "). It gets every keyspace, is filled from "
+                + Plurals.format(move.sourceNodes().size(), "node") + "). It gets every keyspace, is filled from "
                 + move.source()
                 + " and compared with it.";
     }

@@ -7,7 +7,7 @@ import io.convoy.cassandra.ring.TopologySource;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.Preflight;
 import io.convoy.plan.model.Finding;
 import jakarta.inject.Singleton;
@@ -59,8 +59,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
         if (!countedTwice) {
             return Outcome.waiting("Client requests were counted once; the second count follows", LOOK_AGAIN);
         }
-        String seen = "Saw " + Counted.of(topology.members().size(), "node") + ", "
-                + Counted.of(topology.keyspaces().size(), "replicated keyspace") + " and no blocker";
+        String seen = "Saw " + Plurals.format(topology.members().size(), "node") + ", "
+                + Plurals.format(topology.keyspaces().size(), "replicated keyspace") + " and no blocker";
         return new Outcome.Done(Stream.concat(
                         Stream.of(seen), findings.stream().map(finding -> finding.severity() + ": " + words(finding)))
                 .toList());

@@ -4,7 +4,7 @@ import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.TargetSettings;
 import io.convoy.cassandra.preflight.WorkRates;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
@@ -69,7 +69,7 @@ final class ProvisionedNodes implements NodeSteps {
         return StepDraft.of(
                         ProvisionPhase.PHASE,
                         "provision-" + target,
-                        "Start " + Counted.of(move.targetNodes().size(), "node") + " of " + target,
+                        "Start " + Plurals.format(move.targetNodes().size(), "node") + " of " + target,
                         new ProvisionNodes(
                                 target,
                                 SOFTWARE,
@@ -98,7 +98,7 @@ final class ProvisionedNodes implements NodeSteps {
         return StepDraft.of(
                         RetirementPhase.PHASE,
                         "retire-" + move.source(),
-                        "Stop and delete the " + Counted.of(nodes.size(), "node") + " of " + move.source(),
+                        "Stop and delete the " + Plurals.format(nodes.size(), "node") + " of " + move.source(),
                         new RetireNodes(
                                 move.source(), SOFTWARE, settings.sourceVersion(), nodes, ports(settings.sourcePort())),
                         pace.nodeStart())

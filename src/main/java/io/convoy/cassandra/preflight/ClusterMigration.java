@@ -5,7 +5,7 @@ import io.convoy.base.Refusal;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -10,9 +10,9 @@ import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.KeyspaceWish;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.plan.model.PlannedNode;
 import java.time.Duration;
 import java.util.Comparator;
@@ -66,12 +66,12 @@ public record DatacenterMigration(
     }
 
     /** Returns the inventory's preferences for a keyspace ({@code target.keyspaces}), if it has any. */
-    public Optional<KeyspaceWish> wish(String keyspace) {
+    public Optional<KeyspaceOptions> wish(String keyspace) {
         return wishes().stream().filter(wish -> wish.name().equals(keyspace)).findFirst();
     }
 
-    public List<KeyspaceWish> wishes() {
-        return cluster.target().map(Target::keyspaces).orElse(List.of());
+    public List<KeyspaceOptions> wishes() {
+        return cluster.target().map(MigrationTarget::keyspaces).orElse(List.of());
     }
 
     /**
@@ -84,14 +84,14 @@ public record DatacenterMigration(
                 .collect(Collectors.partitioningBy(this::isFirst, Collectors.mapping(KeyspaceMove::name, toSet())));
         Set<String> first = names.getOrDefault(true, Set.of());
         Set<String> others = names.getOrDefault(false, Set.of());
-        return wishes().stream().noneMatch(KeyspaceWish::first) || others.isEmpty()
+        return wishes().stream().noneMatch(KeyspaceOptions::first) || others.isEmpty()
                 ? List.of(this)
                 : List.of(only(first), only(others));
     }
 
     private boolean isFirst(KeyspaceMove keyspace) {
         return keyspace.isSystem()
-                || wish(keyspace.name()).filter(KeyspaceWish::first).isPresent();
+                || wish(keyspace.name()).filter(KeyspaceOptions::first).isPresent();
     }
 
     private DatacenterMigration only(Set<String> keyspaces) {
@@ -308,7 +308,7 @@ public record DatacenterMigration(
     }
 
     private Stream<PlannedNode> inventoryNodes(String datacenter) {
-        return cluster.datacenter(datacenter).stream().flatMap(this::nodes);
+        return cluster.findDatacenter(datacenter).stream().flatMap(this::nodes);
     }
 
     private Stream<PlannedNode> nodes(Datacenter datacenter) {

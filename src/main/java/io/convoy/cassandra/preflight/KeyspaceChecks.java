@@ -4,7 +4,7 @@ import io.convoy.base.DurationText;
 import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.ring.Topology;
-import io.convoy.inventory.model.Target.KeyspaceWish;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Replication;
 import java.time.Duration;
@@ -150,7 +150,7 @@ final class KeyspaceChecks {
     private static Stream<Finding> unknownWish(DatacenterMigration move, Topology topology) {
         Set<String> moved = move.keyspaces().stream().map(KeyspaceMove::name).collect(Collectors.toSet());
         return move.wishes().stream()
-                .map(KeyspaceWish::name)
+                .map(KeyspaceOptions::name)
                 .filter(name -> !moved.contains(name))
                 .map(name -> PreflightCheck.blocker(
                         subject(name),

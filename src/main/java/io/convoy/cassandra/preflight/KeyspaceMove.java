@@ -4,7 +4,7 @@ import static io.convoy.cassandra.model.Keyspace.SYSTEM_AUTH;
 
 import io.convoy.cassandra.model.Keyspace;
 import io.convoy.cassandra.model.Member;
-import io.convoy.inventory.model.Target.KeyspaceWish;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.plan.model.Replication;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +73,7 @@ public record KeyspaceMove(
     private static int wanted(String name, Replication settled, DatacenterMigration move) {
         return settled.in(move.source()) == 0
                 ? 0
-                : move.wish(name).flatMap(KeyspaceWish::replicas).orElse(settled.in(move.source()));
+                : move.wish(name).flatMap(KeyspaceOptions::replicas).orElse(settled.in(move.source()));
     }
 
     int wanted(DatacenterMigration move) {

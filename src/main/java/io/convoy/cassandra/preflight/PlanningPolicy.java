@@ -2,7 +2,7 @@ package io.convoy.cassandra.preflight;
 
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Environment;
-import io.convoy.inventory.model.Target.KeyspaceWish;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,7 +37,7 @@ public record PlanningPolicy(
         int usual = compared.getOrDefault(move.cluster().environment(), 100);
         move.comparedKeyspaces().forEach(keyspace -> {
             boolean isUsers = !keyspace.startsWith("system_");
-            int percent = move.wish(keyspace).flatMap(KeyspaceWish::percent).orElse(isUsers ? usual : 100);
+            int percent = move.wish(keyspace).flatMap(KeyspaceOptions::percent).orElse(isUsers ? usual : 100);
             if (percent < 100) {
                 samples.put(keyspace, percent);
             }

@@ -5,7 +5,7 @@ import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.ring.ClusterConfiguration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.Finding;
 import java.util.List;
 import java.util.Locale;
@@ -184,13 +184,13 @@ public final class RingChecks {
             String datacenter,
             Function<io.convoy.inventory.model.Datacenter, Integer> count) {
         int seen = move.members(datacenter).size();
-        int known = move.cluster().datacenter(datacenter).map(count).orElse(0);
+        int known = move.cluster().findDatacenter(datacenter).map(count).orElse(0);
         if (seen == known) {
             return Stream.empty();
         }
         return Stream.of(PreflightCheck.warning(
                 "datacenter " + datacenter,
-                "The ring has " + Counted.of(seen, "node") + " in it, the inventory " + known + ".",
+                "The ring has " + Plurals.format(seen, "node") + " in it, the inventory " + known + ".",
                 "Correct the inventory ('convoy import --discover' reads the ring). The plan uses what the"
                         + " ring says."));
     }

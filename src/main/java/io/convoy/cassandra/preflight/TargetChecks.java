@@ -4,7 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.TokenLayout;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlannedNode;
 import java.util.List;
@@ -60,7 +60,7 @@ final class TargetChecks {
         }
         return Stream.of(PreflightCheck.blocker(
                 "datacenter " + move.targetName(),
-                "The ring already has " + Counted.of(seen, "node") + " in it, the target " + planned + ".",
+                "The ring already has " + Plurals.format(seen, "node") + " in it, the target " + planned + ".",
                 "List every node in the target, or decommission those that do not belong there: ranges that they own"
                         + " would not be copied."));
     }
@@ -72,7 +72,7 @@ final class TargetChecks {
                 .filter(replicas -> after < replicas && after < before)
                 .mapToObj(replicas -> PreflightCheck.warning(
                         "datacenter " + move.targetName(),
-                        "It has " + Counted.of(after, "rack") + " for up to " + replicas + " replicas, " + move.source()
+                        "It has " + Plurals.format(after, "rack") + " for up to " + replicas + " replicas, " + move.source()
                                 + " has " + before + ": if one rack fails, a quorum may be lost.",
                         "Spread the new nodes over " + replicas
                                 + " racks in the inventory, or accept this by approving the" + " plan."));
@@ -87,7 +87,7 @@ final class TargetChecks {
         }
         return Stream.of(PreflightCheck.warning(
                 "datacenter " + move.targetName(),
-                "Its racks differ in size: with " + Counted.of(target.replicas(), "replica")
+                "Its racks differ in size: with " + Plurals.format(target.replicas(), "replica")
                         + " the fullest node stores " + Math.round(100 * fullest) + " % of the data, the average node "
                         + Math.round(100 * mean) + " %.",
                 "Give every rack the same number of nodes, or size the nodes of the small racks for it."));

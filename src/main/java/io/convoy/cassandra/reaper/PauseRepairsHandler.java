@@ -8,7 +8,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.PauseRepairs;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs>
         }
         return now > 0
                 ? Outcome.waiting(
-                        "Reaper was paused (" + Counted.of(now, "schedule or repair", "schedules and repairs") + ")",
+                        "Reaper was paused (" + Plurals.format(now, "schedule or repair", "schedules and repairs") + ")",
                         LOOK_AGAIN)
                 : Outcome.done("All schedules and repairs of Reaper for " + name.get()
                         + " are paused, and no node coordinates a repair");

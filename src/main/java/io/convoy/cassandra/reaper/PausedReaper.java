@@ -6,10 +6,10 @@ import io.convoy.cassandra.leases.Leases;
 import io.convoy.cassandra.leases.Lender;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.inventory.discovery.CredentialsRoute;
+import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +41,11 @@ class PausedReaper extends Lender {
     }
 
     private Optional<Reaper> ofTarget(Cluster cluster) {
-        return cluster.target().flatMap(Target::access).flatMap(Access::reaper).map(this::connect);
+        return cluster.target().flatMap(MigrationTarget::access).flatMap(Access::reaper).map(this::connect);
     }
 
     private Reaper connect(Access.Reaper named) {
-        CredentialsRoute.configured().objection(named.host()).ifPresent(objection -> {
+        CredentialsPolicy.fromConfig().findObjection(named.host()).ifPresent(objection -> {
             throw new UnreachableException(objection);
         });
         return new Reaper(new ReaperCalls(named.url(), named.credentials().map(reference -> links.logins()

@@ -10,7 +10,7 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -70,7 +70,7 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
         int resumed = paused.resume(context.cluster(), reaper.get());
         return Outcome.done(
                 "Reaper finds " + name.get() + " by " + node.get() + " of " + step.datacenter() + ", and "
-                        + Counted.of(resumed, "schedule or repair goes on", "schedules and repairs go on"),
+                        + Plurals.format(resumed, "schedule or repair goes on", "schedules and repairs go on"),
                 "Reaper lists " + reaper.get().atWork(name.get()).size() + " active schedules and running repairs");
     }
 }

@@ -14,7 +14,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -151,8 +151,8 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                         .size())
                 .sum();
         if (done == all) {
-            return Outcome.done("All files of " + Counted.of(keyspaces.size(), "keyspace") + " on "
-                    + Counted.of(nodes.size(), "node") + " of " + step.datacenter()
+            return Outcome.done("All files of " + Plurals.format(keyspaces.size(), "keyspace") + " on "
+                    + Plurals.format(nodes.size(), "node") + " of " + step.datacenter()
                     + " have the checksums that were written with them");
         }
         return new Outcome.Waiting(

@@ -11,7 +11,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class ForgetRebuildHandler implements StatelessHandler<ForgetRebuil
         }
         return new Outcome.Done(answers.given().entrySet().stream()
                 .map(entry -> entry.getKey() + " lists no ranges as copied; "
-                        + Counted.of(entry.getValue().keyspaces().size(), "keyspace was", "keyspaces were")
+                        + Plurals.format(entry.getValue().keyspaces().size(), "keyspace was", "keyspaces were")
                         + " cleared just now")
                 .toList());
     }

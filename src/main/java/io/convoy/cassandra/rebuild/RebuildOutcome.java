@@ -4,7 +4,7 @@ import io.convoy.cassandra.link.NodeAnswers;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,8 +70,8 @@ record RebuildOutcome(
         scene.hostIds()
                 .keySet()
                 .forEach(target -> evidence.add(target + " has recorded "
-                        + Counted.of(left.all(target).reads(), "range") + " of "
-                        + Counted.of(left.keyspacesOf(target), "keyspace") + ", each streamed from " + step.source()
+                        + Plurals.format(left.all(target).reads(), "range") + " of "
+                        + Plurals.format(left.keyspacesOf(target), "keyspace") + ", each streamed from " + step.source()
                         + " after its history of earlier rebuilds was cleared"));
         int ranges = scene.keyspaces().stream()
                 .mapToInt(keyspace -> keyspace.usual().ranges().size())

@@ -4,7 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.NodeTrouble;
 import io.convoy.cassandra.streams.RebuildPlan;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ final class RebuildWarnings {
         }
         Set<String> down = new TreeSet<>();
         left.uncovered().forEach(uncovered -> down.addAll(uncovered.down()));
-        return Optional.of(Counted.of(left.uncovered().size(), "range waits", "ranges wait") + " for "
+        return Optional.of(Plurals.format(left.uncovered().size(), "range waits", "ranges wait") + " for "
                 + String.join(", ", down) + ": without them, a write that only they have could be lost");
     }
 

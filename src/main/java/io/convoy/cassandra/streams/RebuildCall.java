@@ -1,7 +1,7 @@
 package io.convoy.cassandra.streams;
 
 import io.convoy.cassandra.model.TokenRange;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -51,6 +51,6 @@ public record RebuildCall(String target, String keyspace, Map<String, List<Token
     public String toString() {
         String from = sources().size() > MOST_NAMES ? sources().size() + " nodes" : String.join(", ", sources());
         int ranges = bySource.values().stream().mapToInt(List::size).sum();
-        return Counted.of(ranges, "range") + " of " + keyspace + " from " + from;
+        return Plurals.format(ranges, "range") + " of " + keyspace + " from " + from;
     }
 }

@@ -9,7 +9,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.FinishTransactions;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -126,7 +126,7 @@ public final class FinishTransactionsHandler
             return ledgers.isEmpty()
                     ? Outcome.done("No node has coordinated a lightweight transaction since it was started")
                     : Outcome.done("No lightweight transaction was left half done in "
-                            + Counted.of(ledgers.size(), "keyspace") + ": " + String.join(", ", ledgers.keySet()));
+                            + Plurals.format(ledgers.size(), "keyspace") + ": " + String.join(", ", ledgers.keySet()));
         }
         return new Outcome.Waiting(
                 Progress.of(

@@ -9,7 +9,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.plan.model.Replication;
 import jakarta.inject.Singleton;
@@ -80,9 +80,9 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
             RepairKeyspace step, RepairLedger ledger, Set<String> live, StepMemory<KeyspaceRepair> memory) {
         int commands = ledger.commands().size();
         if (ledger.isComplete()) {
-            return Outcome.done("Full repair of " + Counted.of(ledger.ranges(), "range") + " of " + step.keyspace()
+            return Outcome.done("Full repair of " + Plurals.format(ledger.ranges(), "range") + " of " + step.keyspace()
                     + " in " + String.join(", ", step.datacenters()) + " succeeded in "
-                    + Counted.of(commands, "command"));
+                    + Plurals.format(commands, "command"));
         }
         Optional<String> failure = ledger.failure();
         if (failure.isPresent()) {

@@ -8,7 +8,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.ClientLatency;
 import io.convoy.execution.run.LatencyProbe;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class CassandraLatencyProbe implements LatencyProbe {
 
     @Override
     public boolean probes(Cluster cluster) {
-        return cluster.kind() == Kind.CASSANDRA;
+        return cluster.kind() == ClusterKind.CASSANDRA;
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.hooks.freeze.NodeGuard;
 import io.convoy.hooks.freeze.SchemaGuard;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class CassandraSchemaGuard implements SchemaGuard {
 
     @Override
     public boolean guards(Cluster cluster) {
-        return cluster.kind() == Kind.CASSANDRA;
+        return cluster.kind() == ClusterKind.CASSANDRA;
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.convoy.cassandra.ring.NodePulse;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.nodestatus.ObservedNode;
 import io.convoy.nodestatus.StatusProbe;
 import jakarta.inject.Singleton;
@@ -36,7 +36,7 @@ public final class CassandraStatusProbe implements StatusProbe {
 
     @Override
     public boolean probes(Cluster cluster) {
-        return cluster.kind() == Kind.CASSANDRA;
+        return cluster.kind() == ClusterKind.CASSANDRA;
     }
 
     @Override

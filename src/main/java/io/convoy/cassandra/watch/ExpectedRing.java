@@ -4,7 +4,7 @@ import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
@@ -110,7 +110,7 @@ final class ExpectedRing {
                 .toList();
         if (members.size() != planned) {
             differences.add(new Difference(
-                    "rack " + rack + " of " + datacenter, "made of nodes " + members, Counted.of(planned, "node")));
+                    "rack " + rack + " of " + datacenter, "made of nodes " + members, Plurals.format(planned, "node")));
         }
     }
 

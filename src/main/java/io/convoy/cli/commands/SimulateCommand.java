@@ -134,7 +134,7 @@ final class SimulateCommand implements Callable<Integer> {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
         String ending = name.substring(name.lastIndexOf('.') + 1);
         ImportFormat format = ImportFormat.fromQuery(ending.equals("yml") ? "yaml" : ending);
-        return new InventoryReader(LARGEST).read(content(file), format, Fleet.DEFAULT_NAME);
+        return new InventoryReader(LARGEST).readFleet(content(file), format, Fleet.DEFAULT_NAME);
     }
 
     private Program program(Fleet fleet) throws IOException {

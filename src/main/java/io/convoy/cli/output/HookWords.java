@@ -4,7 +4,7 @@ import io.convoy.api.runs.DeliveryBody;
 import io.convoy.base.DurationText;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.hooks.subscriptions.SubscriberReport;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,9 +27,9 @@ public final class HookWords {
         return String.format(
                 "Subscriber %s: %s since %s; %s, the last with: %s; next try at %s",
                 subscriber.receiver(),
-                Counted.of(subscriber.backlog(), "event waits", "events wait"),
+                Plurals.format(subscriber.backlog(), "event waits", "events wait"),
                 subscriber.oldest().map(DurationText::formatInstant).orElse(""),
-                Counted.of(subscriber.attempts(), "failed attempt"),
+                Plurals.format(subscriber.attempts(), "failed attempt"),
                 subscriber.reason(),
                 subscriber.due().map(DurationText::formatInstant).orElse(""));
     }

@@ -3,7 +3,7 @@ package io.convoy.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.DurationText;
 import io.convoy.cli.client.Answers;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.Finding;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +40,6 @@ public record PlanOutline(String fleet, List<Finding> findings, List<StepOutline
     public String describeLength() {
         Duration total =
                 steps.stream().flatMap(step -> step.expected().stream()).reduce(Duration.ZERO, Duration::plus);
-        return Counted.of(steps.size(), "step") + ", about " + DurationText.format(total);
+        return Plurals.format(steps.size(), "step") + ", about " + DurationText.format(total);
     }
 }

@@ -9,7 +9,7 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -64,7 +64,7 @@ final class FreezeCommands {
         }
         int permits = freeze.openPermits();
         return permits > 0
-                ? Counted.of(permits, "permit is", "permits are")
+                ? Plurals.format(permits, "permit is", "permits are")
                         + " still open. Repeat this command until none is, then start your work."
                 : "No permit is open, but a node does not answer or has no guardrail against drops. Convoy keeps trying.";
     }

@@ -8,7 +8,7 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.Session;
 import io.convoy.cli.output.Times;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ final class HoldCommands {
     }
 
     private static String words(HoldView hold) {
-        return "Held: " + hold.scope() + ", " + Counted.of(hold.clusters(), "cluster") + ", "
+        return "Held: " + hold.scope() + ", " + Plurals.format(hold.clusters(), "cluster") + ", "
                 + Times.describeEnd(hold);
     }
 

@@ -40,7 +40,7 @@ record HookRoute(List<AddressRange> ranges, boolean loopback) implements DnsReso
 
     boolean allows(InetAddress address) {
         return ranges.isEmpty()
-                ? !AddressRange.isPrivileged(address) && (loopback || !address.isLoopbackAddress())
+                ? !AddressRange.mayBeMetadataService(address) && (loopback || !address.isLoopbackAddress())
                 : isIn(ranges, address);
     }
 

@@ -2,7 +2,7 @@ package io.convoy.hooks.freeze;
 
 import io.convoy.base.DurationText;
 import io.convoy.hooks.permits.Permit;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -25,7 +25,7 @@ public sealed interface FreezeProgress {
 
         @Override
         public String describe() {
-            return "Waiting for " + Counted.of(permits.size(), "permit") + " to be returned or to expire: "
+            return "Waiting for " + Plurals.format(permits.size(), "permit") + " to be returned or to expire: "
                     + permits.stream().map(WaitingForPermits::describe).collect(Collectors.joining("; "));
         }
 
@@ -60,7 +60,7 @@ public sealed interface FreezeProgress {
 
         @Override
         public String describe() {
-            return Counted.of(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: " + named(nodes);
+            return Plurals.format(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: " + named(nodes);
         }
     }
 

@@ -1,15 +1,15 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Numbers;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.NumberParser;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Kind;
-import io.convoy.inventory.model.Route;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,56 +35,56 @@ final class AccessBinder {
     private static final List<String> CASSANDRA_JMX_KEYS =
             Stream.concat(JMX_KEYS.stream(), Stream.of("command")).toList();
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    AccessBinder(Problems problems) {
+    AccessBinder(ProblemCollector problems) {
         this.problems = problems;
     }
 
-    Optional<Access> bind(Item item, Optional<Kind> kind) {
-        boolean isKafka = kind.isEmpty() || kind.get() == Kind.KAFKA;
-        return Fields.of(item, problems, isKafka ? KAFKA_KEYS : CASSANDRA_KEYS)
+    Optional<Access> bind(SourceItem item, Optional<ClusterKind> kind) {
+        boolean isKafka = kind.isEmpty() || kind.get() == ClusterKind.KAFKA;
+        return FieldReader.of(item, problems, isKafka ? KAFKA_KEYS : CASSANDRA_KEYS)
                 .map(access -> new Access(
-                        endpoints(access, "contactPoints"),
-                        access.optional("credentials", SecretReference::new),
-                        access.item("jmx").flatMap(jmx -> jmx(jmx, isKafka)),
+                        bindEndpoints(access, "contactPoints"),
+                        access.readOptional("credentials", SecretReference::new),
+                        access.findItem("jmx").flatMap(jmx -> bindJmx(jmx, isKafka)),
                         isKafka ? new KafkaSecurityBinder(problems).bind(access) : Optional.empty(),
-                        isKafka ? Route.PLAIN : new RouteBinder(problems).bind(access),
+                        isKafka ? NodeRoute.DIRECT : new RouteBinder(problems).bind(access),
                         isKafka
                                 ? Optional.empty()
-                                : access.item(KubernetesBinder.KEY).flatMap(new KubernetesBinder(problems)::bind),
-                        isKafka ? Optional.empty() : access.item("reaper").flatMap(this::reaper)));
+                                : access.findItem(KubernetesBinder.KEY).flatMap(new KubernetesBinder(problems)::bind),
+                        isKafka ? Optional.empty() : access.findItem("reaper").flatMap(this::bindReaper)));
     }
 
-    List<Endpoint> endpoints(Fields fields, String key) {
+    List<Endpoint> bindEndpoints(FieldReader fields, String key) {
         List<Endpoint> endpoints = new ArrayList<>();
-        for (Item item : fields.list(key)) {
-            endpoint(item).ifPresent(endpoints::add);
+        for (SourceItem item : fields.readList(key)) {
+            bindEndpoint(item).ifPresent(endpoints::add);
         }
         return endpoints;
     }
 
-    private Optional<Endpoint> endpoint(Item item) {
+    private Optional<Endpoint> bindEndpoint(SourceItem item) {
         if (!(item instanceof Scalar scalar)) {
             problems.add(item.place(), "Found " + item.description() + ": write host:port");
             return Optional.empty();
         }
-        return problems.attempt(item.place(), () -> Endpoint.parse(scalar.text().strip()));
+        return problems.tryParse(item.place(), () -> Endpoint.parse(scalar.text().strip()));
     }
 
-    private Optional<Access.Reaper> reaper(Item item) {
-        return Fields.of(item, problems, REAPER_KEYS).flatMap(reaper -> {
-            Optional<SecretReference> credentials = reaper.optional("credentials", SecretReference::new);
-            return reaper.required("url", text -> new Access.Reaper(text, credentials));
+    private Optional<Access.Reaper> bindReaper(SourceItem item) {
+        return FieldReader.of(item, problems, REAPER_KEYS).flatMap(reaper -> {
+            Optional<SecretReference> credentials = reaper.readOptional("credentials", SecretReference::new);
+            return reaper.readRequired("url", text -> new Access.Reaper(text, credentials));
         });
     }
 
-    private Optional<Access.Jmx> jmx(Item item, boolean isKafka) {
-        return Fields.of(item, problems, isKafka ? JMX_KEYS : CASSANDRA_JMX_KEYS)
+    private Optional<Access.Jmx> bindJmx(SourceItem item, boolean isKafka) {
+        return FieldReader.of(item, problems, isKafka ? JMX_KEYS : CASSANDRA_JMX_KEYS)
                 .map(jmx -> new Access.Jmx(
-                        jmx.optional("port", Numbers::port).orElse(Access.Jmx.DEFAULT_PORT),
-                        jmx.optional("credentials", SecretReference::new),
-                        new RouteBinder(problems).tls(jmx),
-                        jmx.optional("command", Words::word)));
+                        jmx.readOptional("port", NumberParser::parsePort).orElse(Access.Jmx.DEFAULT_PORT),
+                        jmx.readOptional("credentials", SecretReference::new),
+                        new RouteBinder(problems).bindTls(jmx),
+                        jmx.readOptional("command", ValueSyntax::requireIdentifier)));
     }
 }

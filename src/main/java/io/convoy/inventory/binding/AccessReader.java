@@ -1,16 +1,16 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.Refusal;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Entry;
-import io.convoy.inventory.file.Item.Mapping;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Item.Sequence;
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,27 +30,27 @@ public final class AccessReader {
      * @param keys the settings; nested keys are joined by a dot, as in {@code jmx.port}
      * @throws Refusal if the settings are invalid; each problem points to its key
      */
-    public static Access read(Endpoint address, Kind kind, Map<String, String> keys) {
-        Place place = Place.root(0, 0);
+    public static Access read(Endpoint address, ClusterKind kind, Map<String, String> keys) {
+        SourceLocation place = SourceLocation.root(0, 0);
         Map<String, Entry> entries = new LinkedHashMap<>();
-        Item addresses = new Sequence(place, List.of(new Scalar(place.child("address"), address.toString())));
+        SourceItem addresses = new Sequence(place, List.of(new Scalar(place.child("address"), address.toString())));
         entries.put("contactPoints", new Entry(place, addresses));
         Map<String, Map<String, Entry>> groups = new LinkedHashMap<>();
         keys.forEach((key, value) -> {
             int dot = key.indexOf('.');
-            Place at = dot < 0 ? place : place.child(key.substring(0, dot));
-            Place own = at.child(key.substring(dot + 1));
+            SourceLocation parentPlace = dot < 0 ? place : place.child(key.substring(0, dot));
+            SourceLocation keyPlace = parentPlace.child(key.substring(dot + 1));
             (dot < 0 ? entries : groups.computeIfAbsent(key.substring(0, dot), group -> new LinkedHashMap<>()))
-                    .put(key.substring(dot + 1), new Entry(own, new Scalar(own, value)));
+                    .put(key.substring(dot + 1), new Entry(keyPlace, new Scalar(keyPlace, value)));
         });
         groups.forEach((group, members) ->
                 entries.put(group, new Entry(place.child(group), new Mapping(place.child(group), members, Map.of()))));
-        Problems problems = new Problems();
+        ProblemCollector problems = new ProblemCollector();
         return new AccessBinder(problems)
                 .bind(new Mapping(place, entries, Map.of()), Optional.of(kind))
                 .filter(access -> problems.count() == 0)
                 .orElseThrow(() -> Refusal.invalid(
                         "The inventory does not say clearly how to access this cluster",
-                        problems.refusal().problems()));
+                        problems.toRefusal().problems()));
     }
 }

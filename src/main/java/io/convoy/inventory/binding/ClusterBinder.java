@@ -2,8 +2,8 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -11,10 +11,10 @@ import io.convoy.inventory.model.ClusterProfile;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Ownership;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,65 +38,65 @@ public final class ClusterBinder {
     /** A placeholder for a missing name, so that the rest of the cluster can still be validated. */
     private static final ClusterName UNNAMED = new ClusterName("unnamed");
 
-    private final Problems problems;
-    private final Defaults defaults;
-    private final Sharing sharing;
+    private final ProblemCollector problems;
+    private final InventoryDefaults defaults;
+    private final SharedZooKeeperCheck zooKeeperSharing;
 
-    public ClusterBinder(Problems problems, Defaults defaults, Sharing sharing) {
+    public ClusterBinder(ProblemCollector problems, InventoryDefaults defaults, SharedZooKeeperCheck zooKeeperSharing) {
         this.problems = problems;
         this.defaults = defaults;
-        this.sharing = sharing;
+        this.zooKeeperSharing = zooKeeperSharing;
     }
 
     /** Returns the cluster, or empty if any part of it is invalid. */
-    public Optional<Cluster> bind(Item item) {
-        return Fields.of(item, problems, KEYS).flatMap(this::cluster);
+    public Optional<Cluster> bind(SourceItem item) {
+        return FieldReader.of(item, problems, KEYS).flatMap(this::bindCluster);
     }
 
-    private Optional<Cluster> cluster(Fields fields) {
-        Optional<ClusterName> name = fields.required("name", ClusterName::new);
-        Optional<Kind> kind = fields.required("kind", Kind::parse);
-        Optional<ClusterProfile> profile = profile(fields, name, kind);
-        Parts parts = parts(fields, name, kind);
-        if (!fields.sound()) {
+    private Optional<Cluster> bindCluster(FieldReader fields) {
+        Optional<ClusterName> name = fields.readRequired("name", ClusterName::new);
+        Optional<ClusterKind> kind = fields.readRequired("kind", ClusterKind::parse);
+        Optional<ClusterProfile> profile = bindProfile(fields, name, kind);
+        ClusterSections sections = bindSections(fields, name, kind);
+        if (!fields.hasNoProblems()) {
             return Optional.empty();
         }
-        return problems.attempt(fields.place(), () -> parts.cluster(kind.orElseThrow(), profile.orElseThrow()));
+        return problems.tryParse(fields.place(), () -> sections.toCluster(kind.orElseThrow(), profile.orElseThrow()));
     }
 
-    private Optional<ClusterProfile> profile(Fields fields, Optional<ClusterName> name, Optional<Kind> kind) {
-        Ownership standing = new OwnershipBinder(problems, defaults).bind(fields);
-        Optional<ByteSize> dataSize = fields.optional("dataSize", ByteSize::parse);
+    private Optional<ClusterProfile> bindProfile(FieldReader fields, Optional<ClusterName> name, Optional<ClusterKind> kind) {
+        Ownership ownership = new OwnershipBinder(problems, defaults).bind(fields);
+        Optional<ByteSize> dataSize = fields.readOptional("dataSize", ByteSize::parse);
         Optional<String> version =
-                kind.flatMap(known -> fields.required("version", defaults.version(known), Words::version));
-        return name.flatMap(given -> version.map(it -> new ClusterProfile(given, it, standing, dataSize)));
+                kind.flatMap(clusterKind -> fields.readRequired("version", defaults.findVersion(clusterKind), ValueSyntax::requireVersion));
+        return name.flatMap(clusterName -> version.map(versionText -> new ClusterProfile(clusterName, versionText, ownership, dataSize)));
     }
 
-    private Parts parts(Fields fields, Optional<ClusterName> name, Optional<Kind> kind) {
+    private ClusterSections bindSections(FieldReader fields, Optional<ClusterName> name, Optional<ClusterKind> kind) {
         DatacenterBinder binder = new DatacenterBinder(problems, name.orElse(UNNAMED), defaults);
-        List<Datacenter> datacenters = binder.present(fields.requiredList("datacenters"));
-        return new Parts(
+        List<Datacenter> datacenters = binder.bindCurrent(fields.readRequiredList("datacenters"));
+        return new ClusterSections(
                 datacenters,
-                fields.item("access").flatMap(item -> new AccessBinder(problems).bind(item, kind)),
-                fields.item("target").flatMap(item -> new TargetBinder(problems, binder).bind(item, kind)),
-                fields.item("metadata").flatMap(item -> metadata(item, name, kind)));
+                fields.findItem("access").flatMap(item -> new AccessBinder(problems).bind(item, kind)),
+                fields.findItem("target").flatMap(item -> new TargetBinder(problems, binder).bind(item, kind)),
+                fields.findItem("metadata").flatMap(item -> bindMetadata(item, name, kind)));
     }
 
-    private Optional<KafkaMetadata> metadata(Item item, Optional<ClusterName> name, Optional<Kind> kind) {
-        if (kind.filter(Kind.CASSANDRA::equals).isPresent()) {
+    private Optional<KafkaMetadata> bindMetadata(SourceItem item, Optional<ClusterName> name, Optional<ClusterKind> kind) {
+        if (kind.filter(ClusterKind.CASSANDRA::equals).isPresent()) {
             problems.add(item.place(), "'metadata' is for Kafka clusters: remove it");
             return Optional.empty();
         }
-        return new KafkaMetadataBinder(problems, sharing).bind(item, name);
+        return new KafkaMetadataBinder(problems, zooKeeperSharing).bind(item, name);
     }
 
-    private record Parts(
+    private record ClusterSections(
             List<Datacenter> datacenters,
             Optional<Access> access,
-            Optional<Target> target,
+            Optional<MigrationTarget> target,
             Optional<KafkaMetadata> metadata) {
 
-        private Cluster cluster(Kind kind, ClusterProfile profile) {
+        private Cluster toCluster(ClusterKind kind, ClusterProfile profile) {
             return switch (kind) {
                 case CASSANDRA -> new CassandraCluster(profile, datacenters, access, target);
                 case KAFKA -> new KafkaCluster(profile, datacenters, access, target, metadata);

@@ -1,14 +1,14 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.NodeLayout;
 import io.convoy.inventory.model.Quoted;
-import io.convoy.inventory.model.Target.TargetDatacenter;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,81 +25,81 @@ final class DatacenterBinder {
     private static final List<String> TARGET_KEYS =
             List.of("name", "replaces", "provider", "region", "racks", "nodes", "controllers");
 
-    private final Problems problems;
+    private final ProblemCollector problems;
     private final ClusterName cluster;
-    private final Defaults defaults;
-    private final UniqueNames names;
-    private final Map<String, Fields> present = new LinkedHashMap<>();
+    private final InventoryDefaults defaults;
+    private final UniqueNameCheck names;
+    private final Map<String, FieldReader> currentByName = new LinkedHashMap<>();
 
-    DatacenterBinder(Problems problems, ClusterName cluster, Defaults defaults) {
+    DatacenterBinder(ProblemCollector problems, ClusterName cluster, InventoryDefaults defaults) {
         this.problems = problems;
         this.cluster = cluster;
         this.defaults = defaults;
-        this.names = new UniqueNames(problems);
+        this.names = new UniqueNameCheck(problems);
     }
 
-    List<Datacenter> present(List<Item> items) {
+    List<Datacenter> bindCurrent(List<SourceItem> items) {
         List<Datacenter> datacenters = new ArrayList<>();
-        for (Item item : items) {
-            Optional<Fields> fields = Fields.of(item, problems, KEYS);
-            fields.flatMap(given -> datacenter(given, defaults::item)).ifPresent(datacenters::add);
-            fields.ifPresent(this::remember);
+        for (SourceItem item : items) {
+            Optional<FieldReader> fields = FieldReader.of(item, problems, KEYS);
+            fields.flatMap(datacenterFields -> bindDatacenter(datacenterFields, defaults::findValue)).ifPresent(datacenters::add);
+            fields.ifPresent(this::indexByName);
         }
         return datacenters;
     }
 
-    List<TargetDatacenter> planned(List<Item> items) {
+    List<TargetDatacenter> bindTargets(List<SourceItem> items) {
         List<TargetDatacenter> datacenters = new ArrayList<>();
-        for (Item item : items) {
-            Fields.of(item, problems, TARGET_KEYS).flatMap(this::planned).ifPresent(datacenters::add);
+        for (SourceItem item : items) {
+            FieldReader.of(item, problems, TARGET_KEYS).flatMap(this::bindTarget).ifPresent(datacenters::add);
         }
         return datacenters;
     }
 
-    private Optional<TargetDatacenter> planned(Fields fields) {
-        Optional<String> replaces = fields.optional("replaces", this::presentName);
-        Optional<Fields> replaced = replaces.map(present::get);
+    private Optional<TargetDatacenter> bindTarget(FieldReader fields) {
+        Optional<String> replaces = fields.readOptional("replaces", this::requireCurrentName);
+        Optional<FieldReader> replaced = replaces.map(currentByName::get);
         // A target datacenter inherits the provider and region of the datacenter that it replaces, unless it sets its
         // own.
-        Inheritance inheritance =
-                key -> replaced.flatMap(given -> given.item(key)).or(() -> defaults.item(key));
-        return datacenter(fields, inheritance).map(datacenter -> new TargetDatacenter(datacenter, replaces));
+        InheritedValues inherited =
+                key -> replaced.flatMap(datacenterFields -> datacenterFields.findItem(key)).or(() -> defaults.findValue(key));
+        return bindDatacenter(fields, inherited).map(datacenter -> new TargetDatacenter(datacenter, replaces));
     }
 
-    private Optional<Datacenter> datacenter(Fields fields, Inheritance inheritance) {
-        Optional<String> name = fields.required("name", Words::word);
-        Optional<String> provider = fields.required("provider", inheritance.of("provider"), Words::loweredWord);
-        Optional<String> region = fields.required("region", inheritance.of("region"), Words::loweredWord);
+    private Optional<Datacenter> bindDatacenter(FieldReader fields, InheritedValues inherited) {
+        Optional<String> name = fields.readRequired("name", ValueSyntax::requireIdentifier);
+        Optional<String> provider = fields.readRequired("provider", inherited.find("provider"), ValueSyntax::toLowerCaseIdentifier);
+        Optional<String> region = fields.readRequired("region", inherited.find("region"), ValueSyntax::toLowerCaseIdentifier);
         LayoutBinder binder = new LayoutBinder(problems, names);
         Optional<NodeLayout> layout = binder.bind(fields);
-        Optional<NodeLayout> controllers = binder.controllers(fields);
-        name.ifPresent(given -> names.datacenter(given, fields.place()));
-        if (!fields.sound()) {
+        Optional<NodeLayout> controllers = binder.bindControllers(fields);
+        name.ifPresent(datacenterName -> names.registerDatacenter(datacenterName, fields.place()));
+        if (!fields.hasNoProblems()) {
             return Optional.empty();
         }
         Datacenter datacenter = new Datacenter(
                 name.orElseThrow(), provider.orElseThrow(), region.orElseThrow(), layout.orElseThrow(), controllers);
         if (datacenter.layout() instanceof CountedNodes) {
-            datacenter.nodes(cluster).forEach(node -> names.node(node, fields.place()));
-            datacenter.controllerNodes(cluster).forEach(node -> names.node(node, fields.place()));
+            datacenter.nodes(cluster).forEach(node -> names.registerNode(node, fields.place()));
+            datacenter.controllerNodes(cluster).forEach(node -> names.registerNode(node, fields.place()));
         }
         return Optional.of(datacenter);
     }
 
-    private void remember(Fields fields) {
-        fields.text("name").ifPresent(name -> present.putIfAbsent(name, fields));
+    private void indexByName(FieldReader fields) {
+        fields.findRawText("name").ifPresent(name -> currentByName.putIfAbsent(name, fields));
     }
 
-    private String presentName(String name) {
-        if (!present.containsKey(name)) {
+    private String requireCurrentName(String name) {
+        if (!currentByName.containsKey(name)) {
             throw new IllegalArgumentException("The cluster has no datacenter " + Quoted.of(name)
-                    + " that could be replaced: it has " + String.join(", ", present.keySet()));
+                    + " that could be replaced: it has " + String.join(", ", currentByName.keySet()));
         }
         return name;
     }
 
     /** Supplies the values that a datacenter inherits for the keys that it omits. */
-    private interface Inheritance {
-        Optional<Item> of(String key);
+    private interface InheritedValues {
+        Optional<SourceItem> find(String key);
     }
 }

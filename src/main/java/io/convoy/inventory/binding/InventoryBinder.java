@@ -1,12 +1,12 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,72 +24,72 @@ final class InventoryBinder {
      * The maximum number of nodes in a fleet. A tiny file can declare huge node counts, and each node is expanded and
      * checked.
      */
-    private static final int MOST_NODES = 500_000;
+    private static final int MAX_NODES = 500_000;
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    InventoryBinder(Problems problems) {
+    InventoryBinder(ProblemCollector problems) {
         this.problems = problems;
     }
 
     /** Returns the fleet, or throws a {@code Refusal} that lists all problems of the document. */
-    Fleet bind(Item document) {
-        Fields fields = Fields.of(document, problems, KEYS).orElseThrow(problems::refusal);
-        fields.required("apiVersion", text -> only("convoy/v1", text));
-        fields.required("kind", text -> only("Inventory", text));
-        String fleet = fields.required("fleet", Fleet::checkedName).orElse(Fleet.DEFAULT_NAME);
-        Defaults defaults =
-                fields.item("defaults").map(item -> Defaults.of(item, problems)).orElse(Defaults.NONE);
+    Fleet bind(SourceItem document) {
+        FieldReader fields = FieldReader.of(document, problems, KEYS).orElseThrow(problems::toRefusal);
+        fields.readRequired("apiVersion", text -> requireValue("convoy/v1", text));
+        fields.readRequired("kind", text -> requireValue("Inventory", text));
+        String fleet = fields.readRequired("fleet", Fleet::requireValidName).orElse(Fleet.DEFAULT_NAME);
+        InventoryDefaults defaults =
+                fields.findItem("defaults").map(item -> InventoryDefaults.of(item, problems)).orElse(InventoryDefaults.NONE);
         if (!fields.has("clusters")) {
-            fields.requiredList("clusters");
+            fields.readRequiredList("clusters");
         }
-        List<Cluster> clusters = clusters(fields.list("clusters"), defaults);
+        List<Cluster> clusters = bindClusters(fields.readList("clusters"), defaults);
         problems.throwIfAny();
         return new Fleet(fleet, clusters);
     }
 
-    private List<Cluster> clusters(List<Item> items, Defaults defaults) {
-        Sharing sharing = new Sharing();
-        ClusterBinder binder = new ClusterBinder(problems, defaults, sharing);
+    private List<Cluster> bindClusters(List<SourceItem> items, InventoryDefaults defaults) {
+        SharedZooKeeperCheck zooKeeperSharing = new SharedZooKeeperCheck();
+        ClusterBinder binder = new ClusterBinder(problems, defaults, zooKeeperSharing);
         List<Cluster> clusters = new ArrayList<>();
-        Map<ClusterName, Place> places = new HashMap<>();
-        Map<ClusterName, Kind> kinds = new LinkedHashMap<>();
-        long nodes = 0;
-        for (Item item : items) {
+        Map<ClusterName, SourceLocation> placesByName = new HashMap<>();
+        Map<ClusterName, ClusterKind> kinds = new LinkedHashMap<>();
+        long nodeCount = 0;
+        for (SourceItem item : items) {
             Optional<Cluster> cluster = binder.bind(item);
             cluster.ifPresent(clusters::add);
-            nodes += cluster.map(Cluster::nodeCount).orElse(0);
-            if (nodes > MOST_NODES) {
-                throw problems.refusal(
-                        item.place(), "From here on the fleet has more than " + MOST_NODES + " nodes: split it");
+            nodeCount += cluster.map(Cluster::nodeCount).orElse(0);
+            if (nodeCount > MAX_NODES) {
+                throw problems.addAndReject(
+                        item.place(), "From here on the fleet has more than " + MAX_NODES + " nodes: split it");
             }
-            if (item instanceof Item.Mapping mapping) {
-                checkOnce(mapping, places);
+            if (item instanceof SourceItem.Mapping mapping) {
+                checkUniqueName(mapping, placesByName);
             }
         }
         clusters.forEach(cluster -> kinds.put(cluster.name(), cluster.kind()));
         // An invalid cluster still exists in the file. Assume Kafka, so that references to it cause no further
         // problems.
-        places.keySet().forEach(name -> kinds.putIfAbsent(name, Kind.KAFKA));
-        sharing.check(kinds, problems);
+        placesByName.keySet().forEach(name -> kinds.putIfAbsent(name, ClusterKind.KAFKA));
+        zooKeeperSharing.checkDeclarations(kinds, problems);
         return clusters;
     }
 
-    private void checkOnce(Item.Mapping cluster, Map<ClusterName, Place> places) {
-        if (!(cluster.value("name").orElse(null) instanceof Item.Scalar name)) {
+    private void checkUniqueName(SourceItem.Mapping cluster, Map<ClusterName, SourceLocation> placesByName) {
+        if (!(cluster.findValue("name").orElse(null) instanceof SourceItem.Scalar name)) {
             return;
         }
         String text = name.text().strip();
         if (!ClusterName.isValid(text)) {
             return;
         }
-        Place earlier = places.putIfAbsent(new ClusterName(text), name.place());
-        if (earlier != null) {
-            problems.add(name.place(), "Cluster '" + text + "' is in this file already, in line " + earlier.line());
+        SourceLocation firstPlace = placesByName.putIfAbsent(new ClusterName(text), name.place());
+        if (firstPlace != null) {
+            problems.add(name.place(), "Cluster '" + text + "' is in this file already, in line " + firstPlace.line());
         }
     }
 
-    private static String only(String expected, String text) {
+    private static String requireValue(String expected, String text) {
         if (!text.equals(expected)) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not read here: write " + expected);
         }

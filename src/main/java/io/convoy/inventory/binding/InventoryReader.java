@@ -3,11 +3,11 @@ package io.convoy.inventory.binding;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceReport;
-import io.convoy.inventory.file.SourceText;
-import io.convoy.inventory.gathering.Gathering;
+import io.convoy.inventory.file.TextDecoder;
+import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.SourceMapping;
 import io.convoy.inventory.model.Fleet;
 import java.util.List;
@@ -21,12 +21,12 @@ import java.util.Set;
 public final class InventoryReader {
 
     /** The maximum nesting depth. It exceeds that of any real inventory and is far too small to overflow the stack. */
-    public static final int DEEPEST = 30;
+    public static final int MAX_DEPTH = 30;
 
-    private final ByteSize largestFile;
+    private final ByteSize maxFileSize;
 
-    public InventoryReader(ByteSize largestFile) {
-        this.largestFile = largestFile;
+    public InventoryReader(ByteSize maxFileSize) {
+        this.maxFileSize = maxFileSize;
     }
 
     /**
@@ -34,53 +34,53 @@ public final class InventoryReader {
      *
      * @param fleetName the name to use if the format cannot name a fleet; Convoy's native format carries its own
      */
-    public Fleet read(byte[] file, ImportFormat format, String fleet) {
-        return reading(file, format, fleet).fleet();
+    public Fleet readFleet(byte[] file, ImportFormat format, String fleetName) {
+        return readWithReport(file, format, fleetName).fleet();
     }
 
     /** Reads a fleet from one file, with a report of what was guessed or ignored. */
-    public Reading reading(byte[] file, ImportFormat format, String fleet) {
-        return reading(Sources.of(file, format), fleet);
+    public ReadResult readWithReport(byte[] file, ImportFormat format, String fleetName) {
+        return readWithReport(ImportSources.of(file, format), fleetName);
     }
 
     /**
      * Reads a fleet from one or more files, which are merged cluster by cluster, with a report of what was guessed or
      * ignored.
      */
-    public Reading reading(Sources sources, String fleet) {
-        Problems problems = new Problems();
-        SourceText.check(
+    public ReadResult readWithReport(ImportSources sources, String fleetName) {
+        ProblemCollector problems = new ProblemCollector();
+        TextDecoder.checkSize(
                 sources.files().stream()
                         .mapToLong(file -> file.content().length)
                         .sum(),
-                largestFile);
+                maxFileSize);
         if (sources.files().stream().allMatch(file -> file.content().length == 0)) {
-            throw problems.refusal(problems.root(1, 1), "The file is empty");
+            throw problems.addAndReject(problems.rootLocation(1, 1), "The file is empty");
         }
-        Gathering gathering = new Gathering(mapping(sources.mapping(), problems), problems);
-        Item tree = new SourceReader(sources, problems).read(fleet, gathering);
-        return new Reading(
+        FactCollector collector = new FactCollector(readMapping(sources.mapping(), problems), problems);
+        SourceItem tree = new SourceReader(sources, problems).readAll(fleetName, collector);
+        return new ReadResult(
                 new InventoryBinder(problems).bind(tree),
-                origin(gathering),
-                gathering.said(),
-                gathering.withEnvironment(),
-                problems.notes().report());
+                detectOrigin(collector),
+                collector.listProvidedColumns(),
+                collector.clustersWithEnvironment(),
+                problems.notes().toReport());
     }
 
-    private static Origin origin(Gathering gathering) {
-        if (gathering.size() == 0) {
-            return Origin.INVENTORY;
+    private static SourceKind detectOrigin(FactCollector collector) {
+        if (collector.rowCount() == 0) {
+            return SourceKind.INVENTORY;
         }
-        return gathering.isOfTables() ? Origin.TABLE : Origin.TOOL;
+        return collector.hasOnlyTableRows() ? SourceKind.TABLE : SourceKind.TOOL;
     }
 
-    private SourceMapping mapping(Optional<SourceFile> file, Problems problems) {
+    private SourceMapping readMapping(Optional<SourceFile> file, ProblemCollector problems) {
         if (file.isEmpty()) {
             return SourceMapping.NONE;
         }
-        SourceText.check(file.get().content().length, largestFile);
-        problems.reading("mapping");
-        return MappingReader.read(SourceText.decode(file.get().content(), problems), problems);
+        TextDecoder.checkSize(file.get().content().length, maxFileSize);
+        problems.setCurrentFile("mapping");
+        return MappingReader.read(TextDecoder.decodeUtf8(file.get().content(), problems), problems);
     }
 
     /**
@@ -89,20 +89,20 @@ public final class InventoryReader {
      * @param providedColumns the columns, or equivalent fields of a tool's output, for which the files have a value
      * @param clustersWithEnvironment the clusters whose environment was stated rather than guessed
      */
-    public record Reading(
-            Fleet fleet, Origin origin, Set<String> said, Set<String> withEnvironment, SourceReport report) {
+    public record ReadResult(
+            Fleet fleet, SourceKind origin, Set<String> providedColumns, Set<String> clustersWithEnvironment, SourceReport report) {
 
-        public Reading {
-            said = Set.copyOf(said);
-            withEnvironment = Set.copyOf(withEnvironment);
+        public ReadResult {
+            providedColumns = Set.copyOf(providedColumns);
+            clustersWithEnvironment = Set.copyOf(clustersWithEnvironment);
         }
 
-        public boolean saysEnvironment(ClusterName cluster) {
-            return withEnvironment.contains(cluster.value());
+        public boolean hasExplicitEnvironment(ClusterName cluster) {
+            return clustersWithEnvironment.contains(cluster.value());
         }
 
-        public List<String> leftOut() {
-            return report.left();
+        public List<String> ignoredItems() {
+            return report.ignored();
         }
     }
 }

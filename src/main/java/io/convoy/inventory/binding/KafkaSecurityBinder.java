@@ -1,7 +1,7 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
@@ -15,69 +15,69 @@ final class KafkaSecurityBinder {
 
     private static final String PROTOCOL = "securityProtocol";
     private static final String MECHANISM = "saslMechanism";
-    private static final String PASSWORD = "Password";
+    private static final String PASSWORD_SUFFIX = "Password";
     private static final List<String> STORE_KEYS =
             List.of("trustStore", "trustStorePassword", "keyStore", "keyStorePassword");
 
     static final List<String> KEYS =
             Stream.concat(Stream.of(PROTOCOL, MECHANISM), STORE_KEYS.stream()).toList();
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    KafkaSecurityBinder(Problems problems) {
+    KafkaSecurityBinder(ProblemCollector problems) {
         this.problems = problems;
     }
 
     /** Returns the security settings; empty if none of their keys is set, or if they are invalid. */
-    Optional<KafkaSecurity> bind(Fields access) {
+    Optional<KafkaSecurity> bind(FieldReader access) {
         return KEYS.stream().noneMatch(access::has)
                 ? Optional.empty()
-                : protocol(access).flatMap(it -> of(it, access));
+                : bindProtocol(access).flatMap(protocol -> bindForProtocol(protocol, access));
     }
 
-    private static Optional<Protocol> protocol(Fields access) {
+    private static Optional<Protocol> bindProtocol(FieldReader access) {
         return access.has(PROTOCOL)
-                ? access.optional(PROTOCOL, Protocol::parse)
+                ? access.readOptional(PROTOCOL, Protocol::parse)
                 : Optional.of(KafkaSecurity.NONE.protocol());
     }
 
-    private Optional<KafkaSecurity> of(Protocol protocol, Fields access) {
-        Optional<Mechanism> mechanism = mechanism(protocol, access);
-        if (!protocol.encrypts()) {
-            STORE_KEYS.forEach(key -> misplaced(key, access, "SSL and SASL_SSL"));
+    private Optional<KafkaSecurity> bindForProtocol(Protocol protocol, FieldReader access) {
+        Optional<Mechanism> mechanism = bindMechanism(protocol, access);
+        if (!protocol.usesTls()) {
+            STORE_KEYS.forEach(key -> reportIfPresent(key, access, "SSL and SASL_SSL"));
         }
-        Optional<Store> trustStore = store("trustStore", access);
-        Optional<Store> keyStore = store("keyStore", access);
-        return access.sound()
+        Optional<Store> trustStore = bindStore("trustStore", access);
+        Optional<Store> keyStore = bindStore("keyStore", access);
+        return access.hasNoProblems()
                 ? Optional.of(new KafkaSecurity(protocol, mechanism, trustStore, keyStore))
                 : Optional.empty();
     }
 
-    private Optional<Mechanism> mechanism(Protocol protocol, Fields access) {
-        if (!protocol.logsIn()) {
-            misplaced(MECHANISM, access, "SASL_PLAINTEXT and SASL_SSL");
+    private Optional<Mechanism> bindMechanism(Protocol protocol, FieldReader access) {
+        if (!protocol.usesSasl()) {
+            reportIfPresent(MECHANISM, access, "SASL_PLAINTEXT and SASL_SSL");
             return Optional.empty();
         }
         if (!access.has("credentials")) {
             problems.add(access.place(), "'credentials' is missing: a SASL login needs a user and a password");
         }
-        return access.required(MECHANISM, Mechanism::parse);
+        return access.readRequired(MECHANISM, Mechanism::parse);
     }
 
-    private void misplaced(String key, Fields access, String protocols) {
-        access.item(key)
+    private void reportIfPresent(String key, FieldReader access, String applicableProtocols) {
+        access.findItem(key)
                 .ifPresent(item -> problems.add(
                         item.place(),
-                        "'" + key + "' is for " + PROTOCOL + " " + protocols + ": remove it, or correct the protocol"));
+                        "'" + key + "' is for " + PROTOCOL + " " + applicableProtocols + ": remove it, or correct the protocol"));
     }
 
-    Optional<Store> store(String key, Fields access) {
-        Optional<SecretReference> password = access.optional(key + PASSWORD, SecretReference::new);
+    Optional<Store> bindStore(String key, FieldReader access) {
+        Optional<SecretReference> password = access.readOptional(key + PASSWORD_SUFFIX, SecretReference::new);
         if (!access.has(key)) {
-            access.item(key + PASSWORD)
+            access.findItem(key + PASSWORD_SUFFIX)
                     .ifPresent(item -> problems.add(
-                            item.place(), "'" + key + PASSWORD + "' belongs to a '" + key + "', which is missing"));
+                            item.place(), "'" + key + PASSWORD_SUFFIX + "' belongs to a '" + key + "', which is missing"));
         }
-        return access.optional(key, text -> new Store(new SecretReference(text), password));
+        return access.readOptional(key, text -> new Store(new SecretReference(text), password));
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.inventory.binding;
 
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
@@ -16,34 +16,34 @@ final class KubernetesBinder {
     private static final List<String> KEYS =
             List.of("kubeconfig", "context", "namespace", "cluster", "template", "rebuild");
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    KubernetesBinder(Problems problems) {
+    KubernetesBinder(ProblemCollector problems) {
         this.problems = problems;
     }
 
-    Optional<KubernetesAccess> bind(Item item) {
-        return Fields.of(item, problems, KEYS).flatMap(this::access);
+    Optional<KubernetesAccess> bind(SourceItem item) {
+        return FieldReader.of(item, problems, KEYS).flatMap(this::bindAccess);
     }
 
-    private Optional<KubernetesAccess> access(Fields fields) {
-        Optional<SecretReference> kubeconfig = fields.optional("kubeconfig", KubernetesBinder::file);
-        Optional<String> context = fields.optional("context", KubernetesAccess::context);
-        Optional<SecretReference> template = fields.optional("template", KubernetesBinder::file);
-        boolean standard =
-                fields.optional("rebuild", KubernetesBinder::isStandard).orElse(false);
-        Optional<String> namespace = fields.required("namespace", KubernetesAccess::label);
-        return fields.required("cluster", KubernetesAccess::label)
-                .flatMap(cluster -> namespace.flatMap(place -> problems.attempt(
+    private Optional<KubernetesAccess> bindAccess(FieldReader fields) {
+        Optional<SecretReference> kubeconfig = fields.readOptional("kubeconfig", KubernetesBinder::parseFileReference);
+        Optional<String> context = fields.readOptional("context", KubernetesAccess::requireValidContext);
+        Optional<SecretReference> template = fields.readOptional("template", KubernetesBinder::parseFileReference);
+        boolean standardRebuild =
+                fields.readOptional("rebuild", KubernetesBinder::isStandardRebuild).orElse(false);
+        Optional<String> namespace = fields.readRequired("namespace", KubernetesAccess::requireDnsLabel);
+        return fields.readRequired("cluster", KubernetesAccess::requireDnsLabel)
+                .flatMap(cluster -> namespace.flatMap(namespaceName -> problems.tryParse(
                         fields.place(),
-                        () -> new KubernetesAccess(kubeconfig, context, place, cluster, template, standard))));
+                        () -> new KubernetesAccess(kubeconfig, context, namespaceName, cluster, template, standardRebuild))));
     }
 
-    private static SecretReference file(String text) {
-        return KubernetesAccess.file(new SecretReference(text));
+    private static SecretReference parseFileReference(String text) {
+        return KubernetesAccess.requireFileReference(new SecretReference(text));
     }
 
-    private static boolean isStandard(String rebuild) {
+    private static boolean isStandardRebuild(String rebuild) {
         if (!List.of("consistent", "standard").contains(rebuild)) {
             throw new IllegalArgumentException(
                     Quoted.of(rebuild) + " is not a rebuild mode: write consistent or standard");

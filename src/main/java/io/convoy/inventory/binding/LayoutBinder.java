@@ -1,14 +1,14 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Numbers;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.NumberParser;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.NodeLayout;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +21,15 @@ final class LayoutBinder {
     private static final List<String> RACK_KEYS = List.of("name", "nodes", "nodeSize");
     private static final List<String> NODE_KEYS = List.of("name", "address", "rack", "nodeSize");
 
-    private final Problems problems;
-    private final UniqueNames names;
+    private final ProblemCollector problems;
+    private final UniqueNameCheck names;
 
-    LayoutBinder(Problems problems, UniqueNames names) {
+    LayoutBinder(ProblemCollector problems, UniqueNameCheck names) {
         this.problems = problems;
         this.names = names;
     }
 
-    Optional<NodeLayout> bind(Fields datacenter) {
+    Optional<NodeLayout> bind(FieldReader datacenter) {
         boolean counted = datacenter.has("racks");
         if (counted == datacenter.has("nodes")) {
             problems.add(
@@ -40,39 +40,39 @@ final class LayoutBinder {
                             : "There are no nodes: write 'racks' with numbers of nodes, or 'nodes' with names");
             return Optional.empty();
         }
-        return layout(datacenter, counted ? "racks" : "nodes", counted);
+        return bindLayout(datacenter, counted ? "racks" : "nodes", counted);
     }
 
     /**
      * Binds the dedicated KRaft controllers. They must use the same notation, counts or names, as the datacenter's
      * other nodes.
      */
-    Optional<NodeLayout> controllers(Fields datacenter) {
+    Optional<NodeLayout> bindControllers(FieldReader datacenter) {
         return datacenter.has("controllers")
-                ? layout(datacenter, "controllers", datacenter.has("racks"))
+                ? bindLayout(datacenter, "controllers", datacenter.has("racks"))
                 : Optional.empty();
     }
 
-    private Optional<NodeLayout> layout(Fields datacenter, String key, boolean counted) {
-        int before = problems.count();
-        List<CountedNodes.Group> groups = counted ? groups(datacenter, key) : List.of();
-        List<Node> nodes = counted ? List.of() : nodes(datacenter, key);
-        long number = nodes.size()
+    private Optional<NodeLayout> bindLayout(FieldReader datacenter, String key, boolean counted) {
+        int problemsBefore = problems.count();
+        List<CountedNodes.Group> groups = counted ? bindGroups(datacenter, key) : List.of();
+        List<Node> nodes = counted ? List.of() : bindNodes(datacenter, key);
+        long nodeCount = nodes.size()
                 + groups.stream().mapToLong(CountedNodes.Group::nodes).sum();
-        if (!names.admits(number, datacenter.place()) || problems.count() > before) {
+        if (!names.tryAddNodes(nodeCount, datacenter.place()) || problems.count() > problemsBefore) {
             return Optional.empty();
         }
         return Optional.of(counted ? new CountedNodes(groups) : new NamedNodes(nodes));
     }
 
-    private List<CountedNodes.Group> groups(Fields datacenter, String key) {
+    private List<CountedNodes.Group> bindGroups(FieldReader datacenter, String key) {
         List<CountedNodes.Group> groups = new ArrayList<>();
-        Set<List<Object>> seen = new HashSet<>();
-        for (Item item : datacenter.requiredList(key)) {
+        Set<List<Object>> seenGroups = new HashSet<>();
+        for (SourceItem item : datacenter.readRequiredList(key)) {
             Optional<CountedNodes.Group> group =
-                    Fields.of(item, problems, RACK_KEYS).flatMap(this::group);
+                    FieldReader.of(item, problems, RACK_KEYS).flatMap(this::bindGroup);
             group.ifPresent(groups::add);
-            if (group.filter(it -> !seen.add(List.of(it.rack(), it.nodeSize()))).isPresent()) {
+            if (group.filter(parsedGroup -> !seenGroups.add(List.of(parsedGroup.rack(), parsedGroup.nodeSize()))).isPresent()) {
                 problems.add(
                         item.place(),
                         "This rack is already listed with the same node size: add up its nodes in one entry");
@@ -81,28 +81,28 @@ final class LayoutBinder {
         return groups;
     }
 
-    private Optional<CountedNodes.Group> group(Fields rack) {
-        Optional<String> name = rack.required("name", Words::word);
-        Optional<Integer> nodes = rack.required("nodes", Numbers::nodes);
-        Optional<String> nodeSize = rack.optional("nodeSize", Words::word);
-        return name.flatMap(given -> nodes.map(count -> new CountedNodes.Group(given, count, nodeSize)));
+    private Optional<CountedNodes.Group> bindGroup(FieldReader rack) {
+        Optional<String> name = rack.readRequired("name", ValueSyntax::requireIdentifier);
+        Optional<Integer> nodes = rack.readRequired("nodes", NumberParser::parseNodeCount);
+        Optional<String> nodeSize = rack.readOptional("nodeSize", ValueSyntax::requireIdentifier);
+        return name.flatMap(rackName -> nodes.map(count -> new CountedNodes.Group(rackName, count, nodeSize)));
     }
 
-    private List<Node> nodes(Fields datacenter, String key) {
+    private List<Node> bindNodes(FieldReader datacenter, String key) {
         List<Node> nodes = new ArrayList<>();
-        for (Item item : datacenter.requiredList(key)) {
-            Optional<Node> node = Fields.of(item, problems, NODE_KEYS).flatMap(this::node);
+        for (SourceItem item : datacenter.readRequiredList(key)) {
+            Optional<Node> node = FieldReader.of(item, problems, NODE_KEYS).flatMap(this::bindNode);
             node.ifPresent(nodes::add);
-            node.ifPresent(given -> names.node(given, item.place()));
+            node.ifPresent(parsedNode -> names.registerNode(parsedNode, item.place()));
         }
         return nodes;
     }
 
-    private Optional<Node> node(Fields node) {
-        Optional<String> name = node.required("name", Words::word);
-        Optional<String> address = node.optional("address", Endpoint::host);
-        Optional<String> rack = node.required("rack", Words::word);
-        Optional<String> nodeSize = node.optional("nodeSize", Words::word);
-        return name.flatMap(given -> rack.map(inRack -> new Node(given, address, inRack, nodeSize)));
+    private Optional<Node> bindNode(FieldReader node) {
+        Optional<String> name = node.readRequired("name", ValueSyntax::requireIdentifier);
+        Optional<String> address = node.readOptional("address", Endpoint::normalizeHost);
+        Optional<String> rack = node.readRequired("rack", ValueSyntax::requireIdentifier);
+        Optional<String> nodeSize = node.readOptional("nodeSize", ValueSyntax::requireIdentifier);
+        return name.flatMap(nodeName -> rack.map(rackName -> new Node(nodeName, address, rackName, nodeSize)));
     }
 }

@@ -1,11 +1,11 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Entry;
-import io.convoy.inventory.file.Item.Scalar;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.NearestWord;
-import io.convoy.inventory.file.Problems;
-import io.convoy.inventory.file.YamlTree;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.YamlTreeParser;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
 import io.convoy.inventory.model.Quoted;
@@ -27,60 +27,60 @@ final class MappingReader {
     private static final List<String> KEYS = List.of("apiVersion", "kind", "columns", "clusters", "values");
     private static final List<String> COLUMNS =
             Arrays.stream(Column.values()).map(Column::header).toList();
-    private static final List<String> MEANINGS = Stream.concat(
+    private static final List<String> COLUMN_TARGETS = Stream.concat(
                     COLUMNS.stream(), Stream.of(SourceMapping.LABEL, SourceMapping.IGNORE))
             .toList();
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    private MappingReader(Problems problems) {
+    private MappingReader(ProblemCollector problems) {
         this.problems = problems;
     }
 
-    static SourceMapping read(String text, Problems problems) {
-        Item tree = YamlTree.read(text, problems, InventoryReader.DEEPEST);
-        Fields fields = Fields.of(tree, problems, KEYS).orElseThrow(problems::refusal);
+    static SourceMapping read(String text, ProblemCollector problems) {
+        SourceItem tree = YamlTreeParser.read(text, problems, InventoryReader.MAX_DEPTH);
+        FieldReader fields = FieldReader.of(tree, problems, KEYS).orElseThrow(problems::toRefusal);
         MappingReader reader = new MappingReader(problems);
         Map<String, String> columns = new HashMap<>();
-        reader.entries(fields, "columns")
-                .forEach((header, meaning) ->
-                        columns.put(header.strip().toLowerCase(Locale.ROOT), reader.known(meaning, MEANINGS)));
+        reader.readScalarEntries(fields, "columns")
+                .forEach((header, target) ->
+                        columns.put(header.strip().toLowerCase(Locale.ROOT), reader.checkColumnName(target, COLUMN_TARGETS)));
         Map<String, String> clusters = new HashMap<>();
-        reader.entries(fields, "clusters").forEach((name, own) -> clusters.put(name, own.text()));
-        SourceMapping mapping = new SourceMapping(columns, clusters, reader.values(fields));
+        reader.readScalarEntries(fields, "clusters").forEach((name, inventoryName) -> clusters.put(name, inventoryName.text()));
+        SourceMapping mapping = new SourceMapping(columns, clusters, reader.readValues(fields));
         problems.throwIfAny();
         return mapping;
     }
 
-    private Map<Column, Scalar> values(Fields fields) {
+    private Map<Column, Scalar> readValues(FieldReader fields) {
         Map<Column, Scalar> values = new EnumMap<>(Column.class);
-        entries(fields, "values").forEach((name, value) -> Column.of(name)
+        readScalarEntries(fields, "values").forEach((name, value) -> Column.findByHeader(name)
                 .ifPresentOrElse(
                         column -> values.put(column, value),
-                        () -> problems.add(value.place(), notKnown(name, COLUMNS))));
+                        () -> problems.add(value.place(), describeUnknownColumn(name, COLUMNS))));
         return values;
     }
 
-    private String known(Scalar meaning, List<String> known) {
-        if (!known.contains(meaning.text())) {
-            problems.add(meaning.place(), notKnown(meaning.text(), known));
+    private String checkColumnName(Scalar target, List<String> validNames) {
+        if (!validNames.contains(target.text())) {
+            problems.add(target.place(), describeUnknownColumn(target.text(), validNames));
         }
-        return meaning.text();
+        return target.text();
     }
 
-    private static String notKnown(String word, List<String> known) {
-        return Quoted.of(word) + " is not a column: "
-                + NearestWord.to(word, known)
-                        .map(near -> "did you mean '" + near + "'?")
-                        .orElse("write one of " + String.join(", ", known));
+    private static String describeUnknownColumn(String name, List<String> validNames) {
+        return Quoted.of(name) + " is not a column: "
+                + NearestWord.find(name, validNames)
+                        .map(suggestion -> "did you mean '" + suggestion + "'?")
+                        .orElse("write one of " + String.join(", ", validNames));
     }
 
     /** Returns the scalar entries of the mapping under the key; empty if the key is absent. */
-    private Map<String, Scalar> entries(Fields fields, String key) {
+    private Map<String, Scalar> readScalarEntries(FieldReader fields, String key) {
         Map<String, Scalar> entries = new HashMap<>();
-        fields.item(key).ifPresent(item -> {
-            if (item instanceof Item.Mapping mapping) {
-                mapping.entries().forEach((name, entry) -> scalar(entry).ifPresent(value -> entries.put(name, value)));
+        fields.findItem(key).ifPresent(item -> {
+            if (item instanceof SourceItem.Mapping mapping) {
+                mapping.entries().forEach((name, entry) -> readScalar(entry).ifPresent(value -> entries.put(name, value)));
             } else {
                 problems.add(item.place(), "'" + key + "' has keys and values");
             }
@@ -88,7 +88,7 @@ final class MappingReader {
         return entries;
     }
 
-    private Optional<Scalar> scalar(Entry entry) {
+    private Optional<Scalar> readScalar(Entry entry) {
         if (entry.value() instanceof Scalar scalar) {
             return Optional.of(new Scalar(scalar.place(), scalar.text().strip()));
         }

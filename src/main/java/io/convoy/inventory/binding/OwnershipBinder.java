@@ -1,15 +1,15 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Entry;
-import io.convoy.inventory.file.Item.Mapping;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
 import io.convoy.inventory.model.Quoted;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,56 +21,56 @@ final class OwnershipBinder {
 
     static final List<String> OWNER_KEYS = List.of("team", "contact");
 
-    private final Problems problems;
-    private final Defaults defaults;
+    private final ProblemCollector problems;
+    private final InventoryDefaults defaults;
 
-    OwnershipBinder(Problems problems, Defaults defaults) {
+    OwnershipBinder(ProblemCollector problems, InventoryDefaults defaults) {
         this.problems = problems;
         this.defaults = defaults;
     }
 
-    Ownership bind(Fields cluster) {
+    Ownership bind(FieldReader cluster) {
         return new Ownership(
-                cluster.optional("environment", defaults.item("environment"), Environment::parse)
+                cluster.readOptional("environment", defaults.findValue("environment"), Environment::parse)
                         .orElse(Environment.PRODUCTION),
-                cluster.optional("tier", defaults.item("tier"), Words::word).orElse(Ownership.DEFAULT_TIER),
-                owner(cluster),
-                labels(cluster));
+                cluster.readOptional("tier", defaults.findValue("tier"), ValueSyntax::requireIdentifier).orElse(Ownership.DEFAULT_TIER),
+                bindOwner(cluster),
+                bindLabels(cluster));
     }
 
-    private Owner owner(Fields cluster) {
-        return cluster.item("owner")
-                .or(() -> defaults.item("owner"))
-                .flatMap(item -> Fields.of(item, problems, OWNER_KEYS))
-                .map(given -> new Owner(ownerField(given, "team"), ownerField(given, "contact")))
+    private Owner bindOwner(FieldReader cluster) {
+        return cluster.findItem("owner")
+                .or(() -> defaults.findValue("owner"))
+                .flatMap(item -> FieldReader.of(item, problems, OWNER_KEYS))
+                .map(ownerFields -> new Owner(bindOwnerField(ownerFields, "team"), bindOwnerField(ownerFields, "contact")))
                 .orElse(Owner.UNKNOWN);
     }
 
-    private Optional<String> ownerField(Fields owner, String key) {
-        return owner.optional(key, defaults.owner(key), Function.identity());
+    private Optional<String> bindOwnerField(FieldReader owner, String key) {
+        return owner.readOptional(key, defaults.findOwnerField(key), Function.identity());
     }
 
-    private Map<String, String> labels(Fields cluster) {
+    private Map<String, String> bindLabels(FieldReader cluster) {
         Map<String, String> labels = new TreeMap<>();
-        defaults.item("labels").ifPresent(item -> collect(item, labels));
-        cluster.item("labels").ifPresent(item -> collect(item, labels));
+        defaults.findValue("labels").ifPresent(item -> collectLabels(item, labels));
+        cluster.findItem("labels").ifPresent(item -> collectLabels(item, labels));
         return labels;
     }
 
-    private void collect(Item item, Map<String, String> labels) {
+    private void collectLabels(SourceItem item, Map<String, String> labels) {
         if (!(item instanceof Mapping mapping)) {
             problems.add(item.place(), "'labels' must be keys and values, not " + item.description());
             return;
         }
-        mapping.entries().forEach((key, entry) -> label(key, entry).ifPresent(value -> labels.put(key, value)));
+        mapping.entries().forEach((key, entry) -> bindLabel(key, entry).ifPresent(value -> labels.put(key, value)));
     }
 
-    private Optional<String> label(String key, Entry entry) {
+    private Optional<String> bindLabel(String key, Entry entry) {
         if (entry.value() instanceof Scalar scalar) {
             return Optional.of(scalar.text());
         }
-        String found = entry.value().description();
-        problems.add(entry.value().place(), "Label " + Quoted.of(key) + " must be a single value, not " + found);
+        String actualType = entry.value().description();
+        problems.add(entry.value().place(), "Label " + Quoted.of(key) + " must be a single value, not " + actualType);
         return Optional.empty();
     }
 }

@@ -1,16 +1,16 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Mapping;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Item.Sequence;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.ItemJson;
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,49 +26,49 @@ final class ProvisioningBinder {
     private static final Pattern EMBEDDED_SECRET = Pattern.compile(
             "(?i)((password|secret)\"?\\s*+[=:]|\\buser_\\S{1,200}?\\s*+=)\\s*+[\"']?+(?!\\$\\{(env|file):)[^\\s\"']");
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    ProvisioningBinder(Problems problems) {
+    ProvisioningBinder(ProblemCollector problems) {
         this.problems = problems;
     }
 
-    Provisioning bind(Fields target, Optional<Kind> kind) {
+    Provisioning bind(FieldReader target, Optional<ClusterKind> kind) {
         Map<String, String> settings = new TreeMap<>();
-        target.item("settings").ifPresent(item -> {
+        target.findItem("settings").ifPresent(item -> {
             if (item instanceof Mapping mapping) {
-                flatten("", mapping, kind, settings);
+                flattenSettings("", mapping, kind, settings);
             } else {
                 problems.add(item.place(), "'settings' must be keys and values, not " + item.description());
             }
         });
         return new Provisioning(
-                target.optional("provisioner", Words::word), target.optional("version", Words::version), settings);
+                target.readOptional("provisioner", ValueSyntax::requireIdentifier), target.readOptional("version", ValueSyntax::requireVersion), settings);
     }
 
-    private void flatten(String prefix, Mapping mapping, Optional<Kind> kind, Map<String, String> settings) {
+    private void flattenSettings(String prefix, Mapping mapping, Optional<ClusterKind> kind, Map<String, String> settings) {
         mapping.entries().forEach((name, entry) -> {
             String key = prefix + name;
             if (entry.value() instanceof Mapping nested && !nested.entries().isEmpty()) {
-                flatten(key + ".", nested, kind, settings);
+                flattenSettings(key + ".", nested, kind, settings);
                 return;
             }
             // The JSON pointer of a malformed key would quote it, and the key may be a whole line such as "password=…".
-            Place keyPlace = KEY.matcher(key).matches()
+            SourceLocation keyPlace = KEY.matcher(key).matches()
                     ? entry.key()
                     : mapping.place().child(entry.key().line(), entry.key().column(), "?");
-            problems.attempt(keyPlace, () -> checkKey(key, kind, settings))
+            problems.tryParse(keyPlace, () -> checkKey(key, kind, settings))
                     .flatMap(
-                            valid -> problems.attempt(entry.value().place(), () -> readValue(key, entry.value(), kind)))
+                            validKey -> problems.tryParse(entry.value().place(), () -> readValue(key, entry.value(), kind)))
                     .ifPresent(value -> settings.put(key, value));
         });
     }
 
-    private static String checkKey(String key, Optional<Kind> kind, Map<String, String> settings) {
+    private static String checkKey(String key, Optional<ClusterKind> kind, Map<String, String> settings) {
         if (!KEY.matcher(key).matches()) {
             throw new IllegalArgumentException(
                     "This is not the name of a setting: write 'key: value', with letters, digits, '.', '_' and '-' in the key");
         }
-        if (key.startsWith(Provisioning.ZOOKEEPER_PREFIX) && kind.equals(Optional.of(Kind.CASSANDRA))) {
+        if (key.startsWith(Provisioning.ZOOKEEPER_PREFIX) && kind.equals(Optional.of(ClusterKind.CASSANDRA))) {
             throw new IllegalArgumentException(
                     "Settings for ZooKeeper are for kafka clusters: remove " + Quoted.of(key));
         }
@@ -78,16 +78,16 @@ final class ProvisioningBinder {
         return key;
     }
 
-    private static String readValue(String key, Item item, Optional<Kind> kind) {
+    private static String readValue(String key, SourceItem item, Optional<ClusterKind> kind) {
         if (item.isNothing()) {
             throw new IllegalArgumentException(
                     "The setting " + Quoted.of(key) + " has no value: write one, or \"\" for an empty text");
         }
-        String value = item instanceof Scalar scalar ? scalar.text() : collectionText(key, item, kind);
+        String value = item instanceof Scalar scalar ? scalar.text() : formatCollection(key, item, kind);
         if (value.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("The value of " + Quoted.of(key) + " must be one line");
         }
-        if (holdsSecret(key, value)) {
+        if (containsLiteralSecret(key, value)) {
             // The message must not repeat the value.
             throw new IllegalArgumentException("The setting " + Quoted.of(key)
                     + " holds a secret: write a reference such as ${env:NAME} or ${file:/path} in its place");
@@ -95,7 +95,7 @@ final class ProvisioningBinder {
         return value;
     }
 
-    private static boolean holdsSecret(String key, String value) {
+    private static boolean containsLiteralSecret(String key, String value) {
         if (EMBEDDED_SECRET.matcher(value).find()) {
             return true;
         }
@@ -110,12 +110,12 @@ final class ProvisioningBinder {
      * Formats a list or mapping as a setting's value: comma-separated for Kafka's properties files, and as JSON for
      * {@code cassandra.yaml}.
      */
-    private static String collectionText(String key, Item item, Optional<Kind> kind) {
-        if (!kind.equals(Optional.of(Kind.KAFKA))) {
+    private static String formatCollection(String key, SourceItem item, Optional<ClusterKind> kind) {
+        if (!kind.equals(Optional.of(ClusterKind.KAFKA))) {
             return ItemJson.of(item);
         }
         if (item instanceof Sequence list && list.items().stream().allMatch(Scalar.class::isInstance)) {
-            return list.items().stream().map(each -> ((Scalar) each).text()).collect(Collectors.joining(","));
+            return list.items().stream().map(element -> ((Scalar) element).text()).collect(Collectors.joining(","));
         }
         throw new IllegalArgumentException("The value of " + Quoted.of(key) + " must be a text or a list of texts");
     }

@@ -1,13 +1,13 @@
 package io.convoy.inventory.binding;
 
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Mapping;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
-import io.convoy.inventory.model.Route;
-import io.convoy.inventory.model.Route.Tls;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.NodeRoute.Tls;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,38 +22,38 @@ final class RouteBinder {
     static final String TRANSLATION = "addressTranslation";
 
     private static final String PROTOCOL = "securityProtocol";
-    private static final String NAMES = "hostnameValidation";
+    private static final String HOSTNAME_VALIDATION = "hostnameValidation";
 
     static final List<String> TLS_KEYS =
-            List.of(PROTOCOL, "trustStore", "trustStorePassword", "keyStore", "keyStorePassword", NAMES);
+            List.of(PROTOCOL, "trustStore", "trustStorePassword", "keyStore", "keyStorePassword", HOSTNAME_VALIDATION);
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    RouteBinder(Problems problems) {
+    RouteBinder(ProblemCollector problems) {
         this.problems = problems;
     }
 
-    Route bind(Fields access) {
-        Optional<Tls> tls = tls(access);
-        return access.item(TRANSLATION)
-                .flatMap(item -> problems.attempt(item.place(), () -> new Route(tls, addresses(item))))
-                .orElseGet(() -> new Route(tls, Map.of()));
+    NodeRoute bind(FieldReader access) {
+        Optional<Tls> tls = bindTls(access);
+        return access.findItem(TRANSLATION)
+                .flatMap(item -> problems.tryParse(item.place(), () -> new NodeRoute(tls, parseAddressTranslation(item))))
+                .orElseGet(() -> new NodeRoute(tls, Map.of()));
     }
 
     /** Returns the TLS settings; empty if connections are not encrypted or the protocol is invalid. */
-    Optional<Tls> tls(Fields fields) {
-        Optional<Protocol> protocol = fields.optional(PROTOCOL, RouteBinder::protocol);
-        if (protocol.filter(Protocol::encrypts).isPresent()) {
-            KafkaSecurityBinder stores = new KafkaSecurityBinder(problems);
+    Optional<Tls> bindTls(FieldReader fields) {
+        Optional<Protocol> protocol = fields.readOptional(PROTOCOL, RouteBinder::parseProtocol);
+        if (protocol.filter(Protocol::usesTls).isPresent()) {
+            KafkaSecurityBinder storeBinder = new KafkaSecurityBinder(problems);
             return Optional.of(new Tls(
-                    stores.store("trustStore", fields),
-                    stores.store("keyStore", fields),
-                    fields.optional(NAMES, Words::yesOrNo).orElse(true)));
+                    storeBinder.bindStore("trustStore", fields),
+                    storeBinder.bindStore("keyStore", fields),
+                    fields.readOptional(HOSTNAME_VALIDATION, ValueSyntax::parseBoolean).orElse(true)));
         }
         if (protocol.isPresent() || !fields.has(PROTOCOL)) {
             TLS_KEYS.stream()
                     .filter(key -> !key.equals(PROTOCOL))
-                    .flatMap(key -> fields.item(key).stream())
+                    .flatMap(key -> fields.findItem(key).stream())
                     .findFirst()
                     .ifPresent(item -> problems.add(
                             item.place(),
@@ -62,21 +62,21 @@ final class RouteBinder {
         return Optional.empty();
     }
 
-    private static Protocol protocol(String text) {
+    private static Protocol parseProtocol(String text) {
         Protocol protocol = Protocol.parse(text);
-        if (protocol.logsIn()) {
+        if (protocol.usesSasl()) {
             throw new IllegalArgumentException(
                     "The login does not depend on the protocol here: write SSL or PLAINTEXT, and 'credentials'");
         }
         return protocol;
     }
 
-    private static Map<String, String> addresses(Item item) {
+    private static Map<String, String> parseAddressTranslation(SourceItem item) {
         Map<String, String> addresses = new LinkedHashMap<>();
         if (item instanceof Mapping mapping) {
-            mapping.entries().forEach((theirs, entry) -> {
-                if (entry.value() instanceof Scalar ours) {
-                    addresses.put(theirs, ours.text().strip());
+            mapping.entries().forEach((nodeAddress, entry) -> {
+                if (entry.value() instanceof Scalar reachableAddress) {
+                    addresses.put(nodeAddress, reachableAddress.text().strip());
                 }
             });
         }

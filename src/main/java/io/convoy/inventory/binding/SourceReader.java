@@ -2,15 +2,15 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.JsonTree;
-import io.convoy.inventory.file.Problems;
-import io.convoy.inventory.file.SourceText;
-import io.convoy.inventory.file.YamlDocuments;
-import io.convoy.inventory.file.YamlTree;
-import io.convoy.inventory.gathering.Gathering;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.JsonTreeParser;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.TextDecoder;
+import io.convoy.inventory.file.YamlDocumentsParser;
+import io.convoy.inventory.file.YamlTreeParser;
+import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.table.TableReader;
-import io.convoy.inventory.tools.Tools;
+import io.convoy.inventory.tools.ExternalFormats;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,140 +23,140 @@ import java.util.stream.Collectors;
 final class SourceReader {
 
     /** The maximum nesting depth for tool output, which nests deeper than hand-written files. */
-    private static final int DEEPEST_OF_TOOLS = 100;
+    private static final int MAX_TOOL_DEPTH = 100;
 
-    private static final Pattern OWN = Pattern.compile("(?i)[\"']?apiVersion[\"']?\\s*:\\s*[\"']?convoy/");
-    private static final Pattern OWN_KEYS = Pattern.compile("(?im)^(fleet|clusters)\\s*:");
+    private static final Pattern NATIVE_API_VERSION = Pattern.compile("(?i)[\"']?apiVersion[\"']?\\s*:\\s*[\"']?convoy/");
+    private static final Pattern NATIVE_KEYS = Pattern.compile("(?im)^(fleet|clusters)\\s*:");
     private static final Pattern OTHER_KINDS =
             Pattern.compile("(?m)^[ \\t\"'{,]*kind[\"']?\\s*:\\s*[\"']?(Program|Mapping|ChangePlan)\\b");
     /** Matches the start of a JSON object. YAML may also begin with a brace, but rarely with a quoted key. */
-    private static final Pattern JSON = Pattern.compile("\\s*\\{\\s*[\"}]");
+    private static final Pattern JSON_START = Pattern.compile("\\s*\\{\\s*[\"}]");
 
-    private static final Pattern DOCUMENT = Pattern.compile("---|\\{|\\[|- |[\\w.\"'/-]{1,200}\\s*:(\\s|$)");
-    private static final Pattern SECTION = Pattern.compile("\\[[^\\[\\]\\s,]{1,200}]\\s*(#.*)?");
+    private static final Pattern DOCUMENT_START = Pattern.compile("---|\\{|\\[|- |[\\w.\"'/-]{1,200}\\s*:(\\s|$)");
+    private static final Pattern INI_SECTION = Pattern.compile("\\[[^\\[\\]\\s,]{1,200}]\\s*(#.*)?");
 
-    private final Problems problems;
-    private final Sources sources;
+    private final ProblemCollector problems;
+    private final ImportSources sources;
 
-    SourceReader(Sources sources, Problems problems) {
+    SourceReader(ImportSources sources, ProblemCollector problems) {
         this.sources = sources;
         this.problems = problems;
     }
 
-    Item read(String fleet, Gathering gathering) {
-        for (SourceFile file : inOrder()) {
-            Optional<Item> own = own(file);
-            if (own.isPresent() && sources.files().size() == 1) {
-                return own.get();
+    SourceItem readAll(String fleetName, FactCollector collector) {
+        for (SourceFile file : listFilesInReadOrder()) {
+            Optional<SourceItem> nativeTree = parseNativeInventory(file);
+            if (nativeTree.isPresent() && sources.files().size() == 1) {
+                return nativeTree.get();
             }
-            own.ifPresent(item -> {
-                throw problems.refusal(item.place(), "This is an inventory of Convoy: import it by itself");
+            nativeTree.ifPresent(item -> {
+                throw problems.addAndReject(item.place(), "This is an inventory of Convoy: import it by itself");
             });
-            read(file, gathering);
+            readExternalFile(file, collector);
         }
-        return gathering.document(fleet);
+        return collector.buildDocument(fleetName);
     }
 
     /**
      * Returns the files with Ansible variable files first, because the variables must be known before the hosts are
      * read.
      */
-    private List<SourceFile> inOrder() {
+    private List<SourceFile> listFilesInReadOrder() {
         return sources.files().stream()
-                .sorted(Comparator.comparing(file -> !Tools.isAboutHosts(SourceText.head(file.content()))))
+                .sorted(Comparator.comparing(file -> !ExternalFormats.isHostVariablesFile(TextDecoder.readHead(file.content()))))
                 .toList();
     }
 
     /** Parses a file in Convoy's native format; returns empty if the file has another format. */
-    private Optional<Item> own(SourceFile file) {
-        problems.reading(sources.files().size() == 1 ? "" : file.name());
+    private Optional<SourceItem> parseNativeInventory(SourceFile file) {
+        problems.setCurrentFile(sources.files().size() == 1 ? "" : file.name());
         Optional<ImportFormat> format = sources.format();
         if (format.isPresent() && format.get() != ImportFormat.YAML && format.get() != ImportFormat.JSON) {
             return Optional.empty();
         }
-        if (format.isEmpty() && (file.content().length == 0 || !isOwn(file))) {
+        if (format.isEmpty() && (file.content().length == 0 || !isNativeInventory(file))) {
             return Optional.empty();
         }
-        String text = SourceText.decode(file.content(), problems);
+        String text = TextDecoder.decodeUtf8(file.content(), problems);
         boolean isJson = format.map(ImportFormat.JSON::equals)
-                .orElseGet(() -> JSON.matcher(text).lookingAt());
-        problems.notes().recognised(problems.root(1, 1), ImportFormat.YAML.description());
+                .orElseGet(() -> JSON_START.matcher(text).lookingAt());
+        problems.notes().addFormat(problems.rootLocation(1, 1), ImportFormat.YAML.description());
         return Optional.of(
                 isJson
-                        ? JsonTree.read(text, problems, InventoryReader.DEEPEST)
-                        : YamlTree.read(text, problems, InventoryReader.DEEPEST));
+                        ? JsonTreeParser.read(text, problems, InventoryReader.MAX_DEPTH)
+                        : YamlTreeParser.read(text, problems, InventoryReader.MAX_DEPTH));
     }
 
-    private static boolean isOwn(SourceFile file) {
-        String head = SourceText.head(file.content());
+    private static boolean isNativeInventory(SourceFile file) {
+        String head = TextDecoder.readHead(file.content());
         return !OTHER_KINDS.matcher(head).find()
-                && (OWN.matcher(head).find() || OWN_KEYS.matcher(head).find());
+                && (NATIVE_API_VERSION.matcher(head).find() || NATIVE_KEYS.matcher(head).find());
     }
 
-    private void read(SourceFile file, Gathering gathering) {
-        int before = gathering.size();
-        Set<ImportFormat> found = recognise(file, gathering);
-        Optional<ImportFormat> wanted = sources.format().filter(format -> !found.contains(format));
-        if (wanted.isPresent() && !found.isEmpty()) {
-            throw problems.refusal(
-                    problems.root(1, 1),
-                    "This is not " + wanted.get().description() + " but " + described(found)
+    private void readExternalFile(SourceFile file, FactCollector collector) {
+        int rowsBefore = collector.rowCount();
+        Set<ImportFormat> detectedFormats = detectAndRead(file, collector);
+        Optional<ImportFormat> mismatchedFormat = sources.format().filter(format -> !detectedFormats.contains(format));
+        if (mismatchedFormat.isPresent() && !detectedFormats.isEmpty()) {
+            throw problems.addAndReject(
+                    problems.rootLocation(1, 1),
+                    "This is not " + mismatchedFormat.get().description() + " but " + describeFormats(detectedFormats)
                             + ": leave the format out");
         }
-        if (gathering.size() == before
-                && gathering.remembers()
+        if (collector.rowCount() == rowsBefore
+                && collector.hasVariables()
                 && sources.files().size() > 1
-                && !found.isEmpty()) {
-            problems.notes().recognised(problems.root(1, 1), "variables of Ansible");
+                && !detectedFormats.isEmpty()) {
+            problems.notes().addFormat(problems.rootLocation(1, 1), "variables of Ansible");
             return;
         }
-        if (found.isEmpty() || gathering.size() == before) {
-            throw unknown(file, found);
+        if (detectedFormats.isEmpty() || collector.rowCount() == rowsBefore) {
+            throw rejectUnrecognised(file, detectedFormats);
         }
-        problems.notes().recognised(problems.root(1, 1), described(found));
-        problems.notes().understood(problems.root(1, 1), gathering.told(before));
-        gathering.guessEnvironment(before, file.name());
+        problems.notes().addFormat(problems.rootLocation(1, 1), describeFormats(detectedFormats));
+        problems.notes().addSummary(problems.rootLocation(1, 1), collector.summarizeRows(rowsBefore));
+        collector.guessEnvironmentFromFileName(rowsBefore, file.name());
     }
 
-    private static String described(Set<ImportFormat> formats) {
+    private static String describeFormats(Set<ImportFormat> formats) {
         return formats.stream().map(ImportFormat::description).collect(Collectors.joining(" and "));
     }
 
-    private Set<ImportFormat> recognise(SourceFile file, Gathering gathering) {
+    private Set<ImportFormat> detectAndRead(SourceFile file, FactCollector collector) {
         if (TableReader.isWorkbook(file.content())) {
-            TableReader.workbook(file.content(), gathering);
+            TableReader.readWorkbook(file.content(), collector);
             return EnumSet.of(ImportFormat.XLSX);
         }
-        Seeming.ofBytes(file.content()).ifPresent(what -> {
-            throw problems.refusal(problems.root(1, 1), "This seems to be " + what);
+        FileTypeHint.forBinary(file.content()).ifPresent(hint -> {
+            throw problems.addAndReject(problems.rootLocation(1, 1), "This seems to be " + hint);
         });
-        String text = SourceText.decodeAny(file.content(), problems);
+        String text = TextDecoder.decodeAnyCharset(file.content(), problems);
         if (sources.format().equals(Optional.of(ImportFormat.CSV))) {
-            TableReader.csv(text, gathering);
+            TableReader.readCsv(text, collector);
             return EnumSet.of(ImportFormat.CSV);
         }
-        return Tools.readPrinted(text, gathering)
+        return ExternalFormats.readCommandOutput(text, collector)
                 .<Set<ImportFormat>>map(EnumSet::of)
-                .orElseGet(() -> tableOrDocument(text, gathering));
+                .orElseGet(() -> readTableOrDocument(text, collector));
     }
 
-    private Set<ImportFormat> tableOrDocument(String text, Gathering gathering) {
-        if (TableReader.knows(text)) {
-            TableReader.csv(text, gathering);
+    private Set<ImportFormat> readTableOrDocument(String text, FactCollector collector) {
+        if (TableReader.hasKnownColumns(text)) {
+            TableReader.readCsv(text, collector);
             return EnumSet.of(ImportFormat.CSV);
         }
         if (isDocument(text)) {
-            Optional<List<Item>> documents = documents(text);
+            Optional<List<SourceItem>> documents = parseDocuments(text);
             if (documents.isPresent()) {
-                return Tools.readDocuments(documents.get(), gathering);
+                return ExternalFormats.readDocuments(documents.get(), collector);
             }
         }
-        Optional<ImportFormat> lines = Tools.readLines(text, gathering);
-        if (lines.isPresent()) {
-            return EnumSet.of(lines.get());
+        Optional<ImportFormat> lineFormat = ExternalFormats.readConfigFile(text, collector);
+        if (lineFormat.isPresent()) {
+            return EnumSet.of(lineFormat.get());
         }
-        if (TableReader.looksLikeOne(text)) {
-            TableReader.csv(text, gathering);
+        if (TableReader.looksLikeTable(text)) {
+            TableReader.readCsv(text, collector);
             return EnumSet.of(ImportFormat.CSV);
         }
         return EnumSet.noneOf(ImportFormat.class);
@@ -170,8 +170,8 @@ final class SourceReader {
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .findFirst()
-                .filter(line -> DOCUMENT.matcher(line).lookingAt()
-                        && !SECTION.matcher(line).matches())
+                .filter(line -> DOCUMENT_START.matcher(line).lookingAt()
+                        && !INI_SECTION.matcher(line).matches())
                 .isPresent();
     }
 
@@ -179,32 +179,32 @@ final class SourceReader {
      * Parses the text as JSON or YAML. Returns empty if it turns out to be something else, such as a table whose title
      * looked like a key.
      */
-    private Optional<List<Item>> documents(String text) {
+    private Optional<List<SourceItem>> parseDocuments(String text) {
         String start = text.stripLeading();
         if (start.startsWith("{") || start.startsWith("[")) {
-            return Optional.of(List.of(JsonTree.read(text, problems, DEEPEST_OF_TOOLS)));
+            return Optional.of(List.of(JsonTreeParser.read(text, problems, MAX_TOOL_DEPTH)));
         }
-        if (!TableReader.looksLikeOne(text) && Seeming.ofText(text).isEmpty()) {
-            return Optional.of(YamlDocuments.read(text, problems, DEEPEST_OF_TOOLS));
+        if (!TableReader.looksLikeTable(text) && FileTypeHint.forText(text).isEmpty()) {
+            return Optional.of(YamlDocumentsParser.read(text, problems, MAX_TOOL_DEPTH));
         }
         try {
-            return Optional.of(YamlDocuments.read(text, new Problems(), DEEPEST_OF_TOOLS))
-                    .filter(items -> items.stream().anyMatch(Item.Mapping.class::isInstance));
+            return Optional.of(YamlDocumentsParser.read(text, new ProblemCollector(), MAX_TOOL_DEPTH))
+                    .filter(items -> items.stream().anyMatch(SourceItem.Mapping.class::isInstance));
         } catch (Refusal e) {
             return Optional.empty();
         }
     }
 
-    private Refusal unknown(SourceFile file, Set<ImportFormat> found) {
-        String left = String.join("; ", problems.notes().report().left());
-        String seeming = found.isEmpty()
-                ? Seeming.ofText(SourceText.decodeAny(file.content(), problems))
+    private Refusal rejectUnrecognised(SourceFile file, Set<ImportFormat> detectedFormats) {
+        String ignoredItems = String.join("; ", problems.notes().toReport().ignored());
+        String explanation = detectedFormats.isEmpty()
+                ? FileTypeHint.forText(TextDecoder.decodeAnyCharset(file.content(), problems))
                         .orElse("Convoy does not recognise the format of this file")
-                : "This was read as " + described(found) + ", and no cluster of Cassandra or Kafka was found in it"
-                        + (left.isEmpty()
+                : "This was read as " + describeFormats(detectedFormats) + ", and no cluster of Cassandra or Kafka was found in it"
+                        + (ignoredItems.isEmpty()
                                 ? ""
-                                : " (left out: " + left.substring(0, Math.min(left.length(), 300)) + ")");
-        return problems.refusal(
-                problems.root(1, 1), seeming + ". docs/inventory.md shows every form that is read, with a sample");
+                                : " (left out: " + ignoredItems.substring(0, Math.min(ignoredItems.length(), 300)) + ")");
+        return problems.addAndReject(
+                problems.rootLocation(1, 1), explanation + ". docs/inventory.md shows every form that is read, with a sample");
     }
 }

@@ -2,23 +2,23 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Numbers;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.NumberParser;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.Clients;
-import io.convoy.inventory.model.Target.Cutover;
-import io.convoy.inventory.model.Target.KeyspaceWish;
-import io.convoy.inventory.model.Target.TargetDatacenter;
-import io.convoy.inventory.model.Target.Webhook;
-import io.convoy.inventory.model.Words;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
+import io.convoy.inventory.model.MigrationTarget.Cutover;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.Webhook;
+import io.convoy.inventory.model.ValueSyntax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,33 +58,33 @@ final class TargetBinder {
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
     /** The minimum for {@code clientsQuiet}. Brokers report a client for about this long after its last request. */
-    private static final Duration SHORTEST_QUIET = Duration.ofSeconds(10);
+    private static final Duration MIN_QUIET_PERIOD = Duration.ofSeconds(10);
 
-    private final Problems problems;
-    private final DatacenterBinder datacenters;
+    private final ProblemCollector problems;
+    private final DatacenterBinder datacenterBinder;
 
-    TargetBinder(Problems problems, DatacenterBinder datacenters) {
+    TargetBinder(ProblemCollector problems, DatacenterBinder datacenters) {
         this.problems = problems;
-        this.datacenters = datacenters;
+        this.datacenterBinder = datacenters;
     }
 
-    Optional<Target> bind(Item item, Optional<Kind> kind) {
-        return Fields.of(item, problems, KEYS).flatMap(target -> {
-            Optional<String> strategy = strategy(target, kind);
-            List<TargetDatacenter> planned = datacenters.planned(target.list("datacenters"));
-            Optional<Cutover> cutover = target.item("cutover").flatMap(this::cutover);
-            Optional<ByteSize> throttle = target.optional("throttle", TargetBinder::throttle);
-            Optional<String> canaryTopic = target.optional("canaryTopic", text -> topic(text, kind));
-            List<Endpoint> zookeeperServers = new AccessBinder(problems).endpoints(target, "zookeeperServers");
-            Optional<Access> access = target.item("access").flatMap(it -> access(it, kind));
-            Clients clients = clients(target, kind);
-            List<KeyspaceWish> keyspaces = keyspaces(target, kind);
-            Optional<Integer> workers = target.optional("mirrorWorkers", text -> workers(text, planned, kind));
+    Optional<MigrationTarget> bind(SourceItem item, Optional<ClusterKind> kind) {
+        return FieldReader.of(item, problems, KEYS).flatMap(target -> {
+            Optional<String> strategy = bindStrategy(target, kind);
+            List<TargetDatacenter> targetDatacenters = datacenterBinder.bindTargets(target.readList("datacenters"));
+            Optional<Cutover> cutover = target.findItem("cutover").flatMap(this::bindCutover);
+            Optional<ByteSize> throttle = target.readOptional("throttle", TargetBinder::parseThrottle);
+            Optional<String> canaryTopic = target.readOptional("canaryTopic", text -> parseCanaryTopic(text, kind));
+            List<Endpoint> zookeeperServers = new AccessBinder(problems).bindEndpoints(target, "zookeeperServers");
+            Optional<Access> access = target.findItem("access").flatMap(accessItem -> bindAccess(accessItem, kind));
+            ClientConstraints clients = bindClients(target, kind);
+            List<KeyspaceOptions> keyspaces = bindKeyspaces(target, kind);
+            Optional<Integer> workers = target.readOptional("mirrorWorkers", text -> parseWorkerCount(text, targetDatacenters, kind));
             Provisioning provisioning = new ProvisioningBinder(problems).bind(target, kind);
-            Map<String, String> waivers = waivers(target);
-            return strategy.map(given -> new Target(
-                    given,
-                    planned,
+            Map<String, String> waivers = bindWaivers(target);
+            return strategy.map(strategyName -> new MigrationTarget(
+                    strategyName,
+                    targetDatacenters,
                     cutover,
                     throttle,
                     canaryTopic,
@@ -99,21 +99,21 @@ final class TargetBinder {
     }
 
     /** Binds the strategy. It is optional for Kafka, where Convoy proposes one of several strategies. */
-    private static Optional<String> strategy(Fields target, Optional<Kind> kind) {
-        return kind.equals(Optional.of(Kind.KAFKA)) && !target.has("strategy")
-                ? Optional.of(Target.PROPOSED_KAFKA)
-                : target.required("strategy", text -> strategy(text, kind));
+    private static Optional<String> bindStrategy(FieldReader target, Optional<ClusterKind> kind) {
+        return kind.equals(Optional.of(ClusterKind.KAFKA)) && !target.has("strategy")
+                ? Optional.of(MigrationTarget.PROPOSED_KAFKA)
+                : target.readRequired("strategy", text -> parseStrategy(text, kind));
     }
 
     /**
      * Binds {@code target.access}. All nodes of a Cassandra cluster are reached in the same way, so a Cassandra target
      * may have its own access only if it names a Kubernetes cluster.
      */
-    private Optional<Access> access(Item item, Optional<Kind> kind) {
+    private Optional<Access> bindAccess(SourceItem item, Optional<ClusterKind> kind) {
         Optional<Access> access = new AccessBinder(problems).bind(item, kind);
         if (kind.isPresent()
-                && kind.get() != Kind.KAFKA
-                && access.filter(way -> way.kubernetes().isEmpty()).isPresent()) {
+                && kind.get() != ClusterKind.KAFKA
+                && access.filter(targetAccess -> targetAccess.kubernetes().isEmpty()).isPresent()) {
             problems.add(
                     item.place(),
                     "An access of the target is for kafka clusters, and for cassandra clusters that move to another"
@@ -123,67 +123,67 @@ final class TargetBinder {
         return access;
     }
 
-    private static Clients clients(Fields target, Optional<Kind> kind) {
-        return new Clients(
-                fact(target, "orderMatters", kind),
-                fact(target, "consumersReadBoth", kind),
-                fact(target, "clientsReachBoth", kind),
-                fact(target, "prefixedTopics", kind),
-                target.optional("clientsQuiet", text -> Words.duration(text, SHORTEST_QUIET)));
+    private static ClientConstraints bindClients(FieldReader target, Optional<ClusterKind> kind) {
+        return new ClientConstraints(
+                bindKafkaFlag(target, "orderMatters", kind),
+                bindKafkaFlag(target, "consumersReadBoth", kind),
+                bindKafkaFlag(target, "clientsReachBoth", kind),
+                bindKafkaFlag(target, "prefixedTopics", kind),
+                target.readOptional("clientsQuiet", text -> ValueSyntax.parseDuration(text, MIN_QUIET_PERIOD)));
     }
 
-    private static Optional<Boolean> fact(Fields target, String key, Optional<Kind> kind) {
-        return target.optional(key, text -> {
-            refuseUnlessKafka("'" + key + "'", kind);
-            return Words.yesOrNo(text);
+    private static Optional<Boolean> bindKafkaFlag(FieldReader target, String key, Optional<ClusterKind> kind) {
+        return target.readOptional(key, text -> {
+            requireKafka("'" + key + "'", kind);
+            return ValueSyntax.parseBoolean(text);
         });
     }
 
-    private static void refuseUnlessKafka(String what, Optional<Kind> kind) {
-        if (kind.isPresent() && kind.get() != Kind.KAFKA) {
-            throw new IllegalArgumentException(what + " is for kafka clusters, and this one is of kind "
+    private static void requireKafka(String subject, Optional<ClusterKind> kind) {
+        if (kind.isPresent() && kind.get() != ClusterKind.KAFKA) {
+            throw new IllegalArgumentException(subject + " is for kafka clusters, and this one is of kind "
                     + kind.get().word());
         }
     }
 
-    private Map<String, String> waivers(Fields target) {
+    private Map<String, String> bindWaivers(FieldReader target) {
         Map<String, String> reasons = new TreeMap<>();
-        for (Item item : target.list("waivers")) {
-            Fields.of(item, problems, WAIVER_KEYS).ifPresent(waiver -> {
-                Optional<String> reason = waiver.required("reason", text -> text);
-                waiver.required("name", name -> waivedName(name, reasons.keySet()))
+        for (SourceItem item : target.readList("waivers")) {
+            FieldReader.of(item, problems, WAIVER_KEYS).ifPresent(waiver -> {
+                Optional<String> reason = waiver.readRequired("reason", text -> text);
+                waiver.readRequired("name", name -> requireWaivableName(name, reasons.keySet()))
                         .ifPresent(name -> reasons.put(name, reason.orElse("")));
             });
         }
         return reasons;
     }
 
-    private static String waivedName(String name, Set<String> earlier) {
+    private static String requireWaivableName(String name, Set<String> waivedNames) {
         if (!WAIVED_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     Quoted.of(name)
                             + " cannot be waived: write client:NAME, group:NAME, table:KEYSPACE.TABLE or transactions:KEYSPACE");
         }
-        if (earlier.contains(name)) {
+        if (waivedNames.contains(name)) {
             throw new IllegalArgumentException(Quoted.of(name) + " is waived twice: remove one");
         }
         return name;
     }
 
-    private static int workers(String text, List<TargetDatacenter> planned, Optional<Kind> kind) {
-        refuseUnlessKafka("'mirrorWorkers'", kind);
-        int workers = Numbers.nodes(text);
+    private static int parseWorkerCount(String text, List<TargetDatacenter> targetDatacenters, Optional<ClusterKind> kind) {
+        requireKafka("'mirrorWorkers'", kind);
+        int workers = NumberParser.parseNodeCount(text);
         int brokers =
-                planned.stream().mapToInt(each -> each.datacenter().nodeCount()).sum();
+                targetDatacenters.stream().mapToInt(targetDatacenter -> targetDatacenter.datacenter().nodeCount()).sum();
         if (workers > brokers) {
             throw new IllegalArgumentException("Each worker runs beside a new broker, and the target has "
-                    + Counted.of(brokers, "broker") + ": name fewer workers, or more brokers");
+                    + Plurals.format(brokers, "broker") + ": name fewer workers, or more brokers");
         }
         return workers;
     }
 
-    private static String topic(String text, Optional<Kind> kind) {
-        refuseUnlessKafka("A canary", kind);
+    private static String parseCanaryTopic(String text, Optional<ClusterKind> kind) {
+        requireKafka("A canary", kind);
         if (!TOPIC.matcher(text).matches() || text.startsWith("__")) {
             throw new IllegalArgumentException(Quoted.of(text)
                     + " cannot be used: name a topic of your own with letters, digits, '.', '_' and '-'");
@@ -191,56 +191,56 @@ final class TargetBinder {
         return text;
     }
 
-    private List<KeyspaceWish> keyspaces(Fields target, Optional<Kind> kind) {
-        List<Item> items = target.list("keyspaces");
-        if (!items.isEmpty() && kind.equals(Optional.of(Kind.KAFKA))) {
+    private List<KeyspaceOptions> bindKeyspaces(FieldReader target, Optional<ClusterKind> kind) {
+        List<SourceItem> items = target.readList("keyspaces");
+        if (!items.isEmpty() && kind.equals(Optional.of(ClusterKind.KAFKA))) {
             problems.add(items.get(0).place(), "'keyspaces' is for cassandra clusters: remove it");
             return List.of();
         }
         return items.stream()
-                .flatMap(item -> Fields.of(item, problems, KEYSPACE_KEYS).stream())
-                .flatMap(wish -> wish(wish).stream())
+                .flatMap(item -> FieldReader.of(item, problems, KEYSPACE_KEYS).stream())
+                .flatMap(keyspace -> bindKeyspaceOptions(keyspace).stream())
                 .toList();
     }
 
-    private static Optional<KeyspaceWish> wish(Fields wish) {
-        Optional<Integer> replicas = wish.optional("replicas", Numbers::nodes);
-        Optional<Integer> percent = wish.optional("compare", TargetBinder::percent);
-        boolean first = wish.optional("first", Words::yesOrNo).orElse(false);
-        return wish.required("name", name -> new KeyspaceWish(name, replicas, percent, first));
+    private static Optional<KeyspaceOptions> bindKeyspaceOptions(FieldReader keyspace) {
+        Optional<Integer> replicas = keyspace.readOptional("replicas", NumberParser::parseNodeCount);
+        Optional<Integer> percent = keyspace.readOptional("compare", TargetBinder::parsePercent);
+        boolean first = keyspace.readOptional("first", ValueSyntax::parseBoolean).orElse(false);
+        return keyspace.readRequired("name", name -> new KeyspaceOptions(name, replicas, percent, first));
     }
 
-    private static int percent(String text) {
-        Matcher percent = PERCENT.matcher(text.strip());
-        if (!percent.matches()) {
+    private static int parsePercent(String text) {
+        Matcher matcher = PERCENT.matcher(text.strip());
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("Write how much is compared as in '10%'");
         }
-        return Integer.parseInt(percent.group(1));
+        return Integer.parseInt(matcher.group(1));
     }
 
-    private static ByteSize throttle(String text) {
-        ByteSize aSecond = ByteSize.parse(text);
-        if (aSecond.bytes() == 0) {
+    private static ByteSize parseThrottle(String text) {
+        ByteSize bytesPerSecond = ByteSize.parse(text);
+        if (bytesPerSecond.bytes() == 0) {
             throw new IllegalArgumentException(
                     "With a throttle of 0B nothing would be copied: leave it out for no limit");
         }
-        return aSecond;
+        return bytesPerSecond;
     }
 
-    private static String strategy(String text, Optional<Kind> kind) {
-        for (Kind other : Kind.values()) {
+    private static String parseStrategy(String text, Optional<ClusterKind> kind) {
+        for (ClusterKind other : ClusterKind.values()) {
             if (kind.isPresent() && other != kind.get() && text.startsWith(other.word() + "-")) {
                 throw new IllegalArgumentException("Strategy " + Quoted.of(text) + " is for " + other.word()
                         + " clusters, and this one is of kind " + kind.get().word());
             }
         }
-        return Words.word(text);
+        return ValueSyntax.requireIdentifier(text);
     }
 
-    private Optional<Cutover> cutover(Item item) {
+    private Optional<Cutover> bindCutover(SourceItem item) {
         if (!(item instanceof Scalar scalar)) {
-            return Fields.of(item, problems, CUTOVER_KEYS)
-                    .flatMap(TargetBinder::webhook)
+            return FieldReader.of(item, problems, CUTOVER_KEYS)
+                    .flatMap(TargetBinder::bindWebhook)
                     .map(webhook -> new Cutover(Optional.of(webhook)));
         }
         if (!scalar.text().strip().equals("gate")) {
@@ -249,8 +249,8 @@ final class TargetBinder {
         return Optional.of(Cutover.GATE);
     }
 
-    private static Optional<Webhook> webhook(Fields cutover) {
-        Optional<SecretReference> secret = cutover.optional("secret", SecretReference::new);
-        return cutover.required("webhook", SecretReference::new).map(url -> new Webhook(url, secret));
+    private static Optional<Webhook> bindWebhook(FieldReader cutover) {
+        Optional<SecretReference> secret = cutover.readOptional("secret", SecretReference::new);
+        return cutover.readRequired("webhook", SecretReference::new).map(url -> new Webhook(url, secret));
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An IP address range in CIDR notation, such as {@code 10.2.0.0/16}. Without a slash, it is a single address. */
-public record AddressRange(InetAddress first, int bits) {
+public record AddressRange(InetAddress network, int prefixLength) {
 
     public static AddressRange parse(String text) {
         int slash = text.indexOf('/');
@@ -17,26 +17,26 @@ public record AddressRange(InetAddress first, int bits) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not an address range: write 10.2.0.0/16");
         }
         try {
-            InetAddress first = InetAddress.getByName(address);
-            int longest = first.getAddress().length * Byte.SIZE;
-            int bits = slash < 0 ? longest : Integer.parseInt(text.substring(slash + 1));
-            if (bits < 0 || bits > longest) {
+            InetAddress network = InetAddress.getByName(address);
+            int maxPrefixLength = network.getAddress().length * Byte.SIZE;
+            int prefixLength = slash < 0 ? maxPrefixLength : Integer.parseInt(text.substring(slash + 1));
+            if (prefixLength < 0 || prefixLength > maxPrefixLength) {
                 throw new IllegalArgumentException(Quoted.of(text) + " has more bits than an address");
             }
-            return new AddressRange(first, bits);
+            return new AddressRange(network, prefixLength);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not an address range: write 10.2.0.0/16", e);
         }
     }
 
     public boolean contains(InetAddress address) {
-        byte[] mine = first.getAddress();
-        byte[] other = address.getAddress();
-        return mine.length == other.length
-                && IntStream.range(0, bits).allMatch(bit -> isSet(mine, bit) == isSet(other, bit));
+        byte[] networkBytes = network.getAddress();
+        byte[] addressBytes = address.getAddress();
+        return networkBytes.length == addressBytes.length
+                && IntStream.range(0, prefixLength).allMatch(bit -> isBitSet(networkBytes, bit) == isBitSet(addressBytes, bit));
     }
 
-    private static boolean isSet(byte[] address, int bit) {
+    private static boolean isBitSet(byte[] address, int bit) {
         return (address[bit / Byte.SIZE] & (0x80 >> (bit % Byte.SIZE))) != 0;
     }
 
@@ -44,7 +44,7 @@ public record AddressRange(InetAddress first, int bits) {
      * Returns whether the address cannot belong to a cluster node but may be a cloud's instance metadata service, which
      * hands out the machine's credentials.
      */
-    public static boolean isPrivileged(InetAddress address) {
+    public static boolean mayBeMetadataService(InetAddress address) {
         // Most clouds use a link-local address. The exceptions listed here are AWS over IPv6, Azure, Alibaba and
         // Oracle.
         return address.isLinkLocalAddress()

@@ -17,5 +17,5 @@ public interface PlatformDiscovery {
      * @param accessSettings the settings for connecting to the platform
      * @throws io.convoy.base.Refusal if the platform is unreachable, rejects the login or has no cluster
      */
-    Fleet discover(Map<String, String> way);
+    Fleet discoverFleet(Map<String, String> accessSettings);
 }

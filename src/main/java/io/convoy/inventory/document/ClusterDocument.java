@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.binding.ClusterBinder;
-import io.convoy.inventory.binding.Defaults;
+import io.convoy.inventory.binding.InventoryDefaults;
 import io.convoy.inventory.binding.InventoryReader;
-import io.convoy.inventory.binding.Sharing;
-import io.convoy.inventory.file.Item;
-import io.convoy.inventory.file.JsonTree;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.binding.SharedZooKeeperCheck;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.JsonTreeParser;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.model.Cluster;
 
 /** A cluster in its canonical JSON form: equal clusters have equal bytes, and so equal digests. */
@@ -20,7 +20,7 @@ public record ClusterDocument(String json) {
 
     public static ClusterDocument of(Cluster cluster) {
         try {
-            return new ClusterDocument(JSON.writeValueAsString(ClusterTree.of(cluster)));
+            return new ClusterDocument(JSON.writeValueAsString(ClusterSerializer.toTree(cluster)));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Texts, numbers, lists and maps can be written as JSON", e);
         }
@@ -31,13 +31,13 @@ public record ClusterDocument(String json) {
     }
 
     /** Parses the document back into a cluster. */
-    public Cluster cluster() {
-        Problems problems = new Problems();
+    public Cluster toCluster() {
+        ProblemCollector problems = new ProblemCollector();
         try {
-            Item tree = JsonTree.read(json, problems, InventoryReader.DEEPEST);
-            return new ClusterBinder(problems, Defaults.NONE, new Sharing())
+            SourceItem tree = JsonTreeParser.read(json, problems, InventoryReader.MAX_DEPTH);
+            return new ClusterBinder(problems, InventoryDefaults.NONE, new SharedZooKeeperCheck())
                     .bind(tree)
-                    .orElseThrow(problems::refusal);
+                    .orElseThrow(problems::toRefusal);
         } catch (Refusal e) {
             throw new IllegalStateException("A stored cluster cannot be read: " + e.problems(), e);
         }

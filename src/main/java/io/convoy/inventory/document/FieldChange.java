@@ -21,20 +21,20 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
 
     /** Returns all fields that differ, in the order of the YAML format. */
     public static List<FieldChange> between(ClusterDocument before, ClusterDocument after) {
-        Optional<JsonNode> treeBefore = tree(before);
+        Optional<JsonNode> treeBefore = parseTree(before);
         if (treeBefore.isEmpty()) {
             return List.of(new FieldChange("everything", Optional.of("cannot be read"), Optional.of("as in the file")));
         }
-        return JsonChange.between(treeBefore.get(), tree(after).orElseThrow(), FieldChange::parts).stream()
+        return JsonChange.between(treeBefore.get(), parseTree(after).orElseThrow(), FieldChange::findNamedChildren).stream()
                 .map(FieldChange::of)
                 .toList();
     }
 
     private static FieldChange of(JsonChange change) {
         String fact = String.join(".", change.path());
-        return parts(change.before()).isPresent() && parts(change.before()).equals(parts(change.after()))
+        return findNamedChildren(change.before()).isPresent() && findNamedChildren(change.before()).equals(findNamedChildren(change.after()))
                 ? new FieldChange(fact, Optional.of("another order"), Optional.of("this order"))
-                : new FieldChange(fact, text(change.before()), text(change.after()));
+                : new FieldChange(fact, toText(change.before()), toText(change.after()));
     }
 
     @Override
@@ -46,20 +46,20 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
      * Returns the children of a node by name: the members of an object, or the elements of an array whose elements have
      * unique names. Returns empty for any other node.
      */
-    private static Optional<Map<String, JsonNode>> parts(JsonNode node) {
+    private static Optional<Map<String, JsonNode>> findNamedChildren(JsonNode node) {
         if (node.isObject()) {
-            return JsonChange.members(node);
+            return JsonChange.findObjectMembers(node);
         }
-        Map<String, JsonNode> parts = new LinkedHashMap<>();
+        Map<String, JsonNode> children = new LinkedHashMap<>();
         for (JsonNode item : node) {
-            if (!item.has("name") || parts.put(item.get("name").asText(), item) != null) {
+            if (!item.has("name") || children.put(item.get("name").asText(), item) != null) {
                 return Optional.empty();
             }
         }
-        return node.isArray() && !node.isEmpty() ? Optional.of(parts) : Optional.empty();
+        return node.isArray() && !node.isEmpty() ? Optional.of(children) : Optional.empty();
     }
 
-    private static Optional<String> text(JsonNode node) {
+    private static Optional<String> toText(JsonNode node) {
         if (node.isMissingNode()) {
             return Optional.empty();
         }
@@ -67,7 +67,7 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
     }
 
     /** Parses a document; returns empty if the stored document is corrupt. */
-    private static Optional<JsonNode> tree(ClusterDocument document) {
+    private static Optional<JsonNode> parseTree(ClusterDocument document) {
         try {
             return Optional.of(JSON.readTree(document.json())).filter(JsonNode::isObject);
         } catch (JsonProcessingException e) {

@@ -3,7 +3,7 @@ package io.convoy.inventory.document;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.convoy.inventory.file.YamlText;
+import io.convoy.inventory.file.YamlWriter;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import java.util.LinkedHashMap;
@@ -24,31 +24,31 @@ public final class InventoryExport {
      * Writes the fleet as YAML, one cluster at a time, because the YAML library's node tree is many times larger than
      * the text.
      */
-    public static String yaml(Fleet fleet) {
+    public static String toYaml(Fleet fleet) {
         List<Cluster> clusters = fleet.clusters();
-        int first = Math.min(1, clusters.size());
-        StringBuilder text = new StringBuilder(YamlText.of(tree(fleet.name(), clusters.subList(0, first))));
-        for (Cluster cluster : clusters.subList(first, clusters.size())) {
-            String alone = YamlText.of(Map.of(CLUSTERS, List.of(ClusterTree.of(cluster))));
-            text.append(alone, alone.indexOf('\n') + 1, alone.length());
+        int headCount = Math.min(1, clusters.size());
+        StringBuilder text = new StringBuilder(YamlWriter.write(toTree(fleet.name(), clusters.subList(0, headCount))));
+        for (Cluster cluster : clusters.subList(headCount, clusters.size())) {
+            String clusterYaml = YamlWriter.write(Map.of(CLUSTERS, List.of(ClusterSerializer.toTree(cluster))));
+            text.append(clusterYaml, clusterYaml.indexOf('\n') + 1, clusterYaml.length());
         }
         return text.toString();
     }
 
-    public static String json(Fleet fleet) {
+    public static String toJson(Fleet fleet) {
         try {
-            return JSON.writeValueAsString(tree(fleet.name(), fleet.clusters())) + "\n";
+            return JSON.writeValueAsString(toTree(fleet.name(), fleet.clusters())) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Texts, numbers, lists and maps can be written as JSON", e);
         }
     }
 
-    private static Map<String, Object> tree(String fleet, List<Cluster> clusters) {
+    private static Map<String, Object> toTree(String fleetName, List<Cluster> clusters) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("apiVersion", "convoy/v1");
         tree.put("kind", "Inventory");
-        tree.put("fleet", fleet);
-        tree.put(CLUSTERS, clusters.stream().map(ClusterTree::of).toList());
+        tree.put("fleet", fleetName);
+        tree.put(CLUSTERS, clusters.stream().map(ClusterSerializer::toTree).toList());
         return tree;
     }
 }

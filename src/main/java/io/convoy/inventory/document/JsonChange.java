@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
 
     /** Extracts a node's children by name. An empty result means that the node is compared as a whole. */
-    public interface Parts {
-        Optional<Map<String, JsonNode>> of(JsonNode node);
+    public interface ChildExtractor {
+        Optional<Map<String, JsonNode>> findChildren(JsonNode node);
     }
 
     public JsonChange {
@@ -31,16 +31,16 @@ public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
     }
 
     /** Returns all differences between the trees, in document order. */
-    public static List<JsonChange> between(JsonNode before, JsonNode after, Parts parts) {
-        return new JsonChange(List.of(), before, after).split(parts).toList();
+    public static List<JsonChange> between(JsonNode before, JsonNode after, ChildExtractor extractor) {
+        return new JsonChange(List.of(), before, after).splitIntoLeafChanges(extractor).toList();
     }
 
     /** Returns the members of an object; empty for any other node, which is then compared as a whole. */
-    public static Optional<Map<String, JsonNode>> members(JsonNode node) {
+    public static Optional<Map<String, JsonNode>> findObjectMembers(JsonNode node) {
         return node.isObject()
                 ? Optional.of(node.properties().stream()
                         .collect(toMap(
-                                Map.Entry::getKey, Map.Entry::getValue, (one, other) -> other, LinkedHashMap::new)))
+                                Map.Entry::getKey, Map.Entry::getValue, (first, second) -> second, LinkedHashMap::new)))
                 : Optional.empty();
     }
 
@@ -48,26 +48,26 @@ public record JsonChange(List<String> path, JsonNode before, JsonNode after) {
      * Splits this change into the changes of its children. If the children differ only in their order, the change is
      * reported as a whole.
      */
-    private Stream<JsonChange> split(Parts parts) {
+    private Stream<JsonChange> splitIntoLeafChanges(ChildExtractor extractor) {
         if (before.equals(after)) {
             return Stream.empty();
         }
-        Optional<Map<String, JsonNode>> then = parts.of(before);
-        Optional<Map<String, JsonNode>> now = parts.of(after);
-        if (then.isEmpty() || now.isEmpty() || then.equals(now)) {
+        Optional<Map<String, JsonNode>> oldChildren = extractor.findChildren(before);
+        Optional<Map<String, JsonNode>> newChildren = extractor.findChildren(after);
+        if (oldChildren.isEmpty() || newChildren.isEmpty() || oldChildren.equals(newChildren)) {
             return Stream.of(this);
         }
-        Set<String> names = new LinkedHashSet<>(then.get().keySet());
-        names.addAll(now.get().keySet());
-        return names.stream().flatMap(name -> new JsonChange(below(name), part(then.get(), name), part(now.get(), name))
-                .split(parts));
+        Set<String> names = new LinkedHashSet<>(oldChildren.get().keySet());
+        names.addAll(newChildren.get().keySet());
+        return names.stream().flatMap(name -> new JsonChange(childPath(name), childOrMissing(oldChildren.get(), name), childOrMissing(newChildren.get(), name))
+                .splitIntoLeafChanges(extractor));
     }
 
-    private List<String> below(String name) {
+    private List<String> childPath(String name) {
         return Stream.concat(path.stream(), Stream.of(name)).toList();
     }
 
-    private static JsonNode part(Map<String, JsonNode> parts, String name) {
-        return parts.getOrDefault(name, MissingNode.getInstance());
+    private static JsonNode childOrMissing(Map<String, JsonNode> children, String name) {
+        return children.getOrDefault(name, MissingNode.getInstance());
     }
 }

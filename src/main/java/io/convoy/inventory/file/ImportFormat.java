@@ -37,17 +37,17 @@ public enum ImportFormat {
     }
 
     /** Returns the value that selects this format in the API's {@code format} parameter. */
-    public String word() {
+    public String parameterValue() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Parses the API's {@code format} parameter. An unknown value is rejected with a list of the supported formats. */
     public static ImportFormat fromQuery(String text) {
-        String known = Arrays.stream(values()).map(ImportFormat::word).collect(Collectors.joining(", "));
+        String knownFormats = Arrays.stream(values()).map(ImportFormat::parameterValue).collect(Collectors.joining(", "));
         return Arrays.stream(values())
-                .filter(format -> format.word().equalsIgnoreCase(text.strip()))
+                .filter(format -> format.parameterValue().equalsIgnoreCase(text.strip()))
                 .findFirst()
                 .orElseThrow(() -> Refusal.invalidAt(
-                        "", "Format " + Quoted.of(text) + " is not read: known formats are " + known));
+                        "", "Format " + Quoted.of(text) + " is not read: known formats are " + knownFormats));
     }
 }

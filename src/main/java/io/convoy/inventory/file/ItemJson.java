@@ -12,21 +12,21 @@ public final class ItemJson {
 
     private ItemJson() {}
 
-    public static String of(Item item) {
+    public static String of(SourceItem item) {
         return toTree(item).toString();
     }
 
-    private static JsonNode toTree(Item item) {
-        if (item instanceof Item.Sequence sequence) {
+    private static JsonNode toTree(SourceItem item) {
+        if (item instanceof SourceItem.Sequence sequence) {
             ArrayNode array = JSON.arrayNode();
-            sequence.items().forEach(each -> array.add(toTree(each)));
+            sequence.items().forEach(element -> array.add(toTree(element)));
             return array;
         }
-        if (item instanceof Item.Mapping mapping) {
+        if (item instanceof SourceItem.Mapping mapping) {
             ObjectNode object = JSON.objectNode();
             mapping.entries().forEach((key, entry) -> object.set(key, toTree(entry.value())));
             return object;
         }
-        return item instanceof Item.Scalar scalar ? JSON.textNode(scalar.text()) : JSON.nullNode();
+        return item instanceof SourceItem.Scalar scalar ? JSON.textNode(scalar.text()) : JSON.nullNode();
     }
 }

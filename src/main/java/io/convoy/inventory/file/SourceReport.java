@@ -1,5 +1,6 @@
 package io.convoy.inventory.file;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
@@ -14,17 +15,17 @@ import java.util.List;
 public record SourceReport(
         List<String> recognisedAs,
         List<String> understood,
-        List<String> guessed,
-        List<String> left,
+        List<String> guessed,@JsonProperty("left") 
+        List<String> ignored,
         List<String> questions) {
 
-    public static final SourceReport NOTHING = new SourceReport(List.of(), List.of(), List.of(), List.of(), List.of());
+    public static final SourceReport EMPTY = new SourceReport(List.of(), List.of(), List.of(), List.of(), List.of());
 
     public SourceReport {
         recognisedAs = List.copyOf(recognisedAs);
         understood = List.copyOf(understood);
         guessed = List.copyOf(guessed);
-        left = List.copyOf(left);
+        ignored = List.copyOf(ignored);
         questions = List.copyOf(questions);
     }
 }

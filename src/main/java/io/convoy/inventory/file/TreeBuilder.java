@@ -1,6 +1,6 @@
 package io.convoy.inventory.file;
 
-import io.convoy.inventory.file.Item.Entry;
+import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,110 +18,110 @@ final class TreeBuilder {
      * The estimated memory of a value with its location, excluding its text. The constants below estimate a key with
      * its entry, a mapping or list, and a string's overhead.
      */
-    private static final int VALUE = 60;
+    private static final int VALUE_BYTES = 60;
 
-    private static final int KEY = 100;
-    private static final int BRANCH = 200;
-    private static final int TEXT = 50;
+    private static final int KEY_BYTES = 100;
+    private static final int BRANCH_BYTES = 200;
+    private static final int STRING_BYTES = 50;
 
-    private final Problems problems;
-    private final int deepest;
-    private final @Nullable String[] words = new String[256];
-    private final Deque<Branch> open = new ArrayDeque<>();
-    private @Nullable Item root;
-    private @Nullable Item latest;
+    private final ProblemCollector problems;
+    private final int maxDepth;
+    private final @Nullable String[] internTable = new String[256];
+    private final Deque<Branch> openBranches = new ArrayDeque<>();
+    private @Nullable SourceItem root;
+    private @Nullable SourceItem lastCompleted;
 
-    TreeBuilder(Problems problems, int deepest) {
+    TreeBuilder(ProblemCollector problems, int maxDepth) {
         this.problems = problems;
-        this.deepest = deepest;
+        this.maxDepth = maxDepth;
     }
 
     /** Returns whether the next scalar is a mapping key. */
     boolean expectsKey() {
-        Branch branch = open.peek();
+        Branch branch = openBranches.peek();
         return branch != null && branch.isMapping && branch.key == null;
     }
 
-    void key(int line, int column, String text) {
-        problems.take(KEY);
-        Branch branch = open.element();
-        branch.key = shared(text);
+    void addKey(int line, int column, String text) {
+        problems.reserveMemory(KEY_BYTES);
+        Branch branch = openBranches.element();
+        branch.key = intern(text);
         branch.keyPlace = branch.place.child(line, column, branch.key);
     }
 
-    void scalar(int line, int column, String text) {
-        problems.take(VALUE);
-        add(new Item.Scalar(next(line, column), shared(text)));
+    void addScalar(int line, int column, String text) {
+        problems.reserveMemory(VALUE_BYTES);
+        add(new SourceItem.Scalar(nextLocation(line, column), intern(text)));
     }
 
     /** Deduplicates a string through a small cache, because files repeat their keys and many of their values. */
-    private String shared(String text) {
-        int place = text.hashCode() & (words.length - 1);
-        String known = words[place];
-        if (known != null && known.equals(text)) {
-            return known;
+    private String intern(String text) {
+        int slot = text.hashCode() & (internTable.length - 1);
+        String cached = internTable[slot];
+        if (cached != null && cached.equals(text)) {
+            return cached;
         }
-        problems.take(TEXT + text.length());
-        words[place] = text;
+        problems.reserveMemory(STRING_BYTES + text.length());
+        internTable[slot] = text;
         return text;
     }
 
-    void nothing(int line, int column) {
-        problems.take(VALUE);
-        add(new Item.Nothing(next(line, column)));
+    void addNull(int line, int column) {
+        problems.reserveMemory(VALUE_BYTES);
+        add(new SourceItem.NullValue(nextLocation(line, column)));
     }
 
     void startMapping(int line, int column) {
-        start(line, column, true);
+        startBranch(line, column, true);
     }
 
     void startSequence(int line, int column) {
-        start(line, column, false);
+        startBranch(line, column, false);
     }
 
-    void end() {
-        Branch branch = open.pop();
+    void endBranch() {
+        Branch branch = openBranches.pop();
         add(
                 branch.isMapping
-                        ? new Item.Mapping(branch.place, branch.entries, Map.of())
-                        : new Item.Sequence(branch.place, branch.items));
+                        ? new SourceItem.Mapping(branch.place, branch.entries, Map.of())
+                        : new SourceItem.Sequence(branch.place, branch.items));
     }
 
     /** Adds an existing item again at the current position, without copying it, as a YAML alias requires. */
-    void again(Item item) {
+    void addAlias(SourceItem item) {
         add(item);
     }
 
     /** Returns the item that was completed most recently. */
-    Optional<Item> latest() {
-        return Optional.ofNullable(latest);
+    Optional<SourceItem> lastCompleted() {
+        return Optional.ofNullable(lastCompleted);
     }
 
-    Optional<Item> root() {
+    Optional<SourceItem> root() {
         return Optional.ofNullable(root);
     }
 
-    private void start(int line, int column, boolean isMapping) {
-        problems.take(BRANCH);
-        Place place = next(line, column);
-        if (open.size() >= deepest) {
-            throw problems.refusal(place, "Nested deeper than " + deepest + " levels, which an inventory never is");
+    private void startBranch(int line, int column, boolean isMapping) {
+        problems.reserveMemory(BRANCH_BYTES);
+        SourceLocation place = nextLocation(line, column);
+        if (openBranches.size() >= maxDepth) {
+            throw problems.addAndReject(place, "Nested deeper than " + maxDepth + " levels, which an inventory never is");
         }
-        open.push(new Branch(place, isMapping));
+        openBranches.push(new Branch(place, isMapping));
     }
 
-    private Place next(int line, int column) {
-        Branch branch = open.peek();
+    private SourceLocation nextLocation(int line, int column) {
+        Branch branch = openBranches.peek();
         if (branch == null) {
-            return problems.root(line, column);
+            return problems.rootLocation(line, column);
         }
         String token = branch.key == null ? String.valueOf(branch.items.size()) : branch.key;
         return branch.place.child(line, column, token);
     }
 
-    private void add(Item item) {
-        latest = item;
-        Branch branch = open.peek();
+    private void add(SourceItem item) {
+        lastCompleted = item;
+        Branch branch = openBranches.peek();
         if (branch == null) {
             root = item;
         } else if (branch.key == null || branch.keyPlace == null) {
@@ -132,12 +132,12 @@ final class TreeBuilder {
     }
 
     private void addEntry(Branch branch, String key, Entry entry) {
-        Entry earlier = branch.entries.putIfAbsent(key, entry);
-        if (earlier != null) {
+        Entry duplicate = branch.entries.putIfAbsent(key, entry);
+        if (duplicate != null) {
             problems.add(
                     entry.key(),
                     "Key " + Quoted.of(key) + " comes twice, first in line "
-                            + earlier.key().line() + ": keep one of them");
+                            + duplicate.key().line() + ": keep one of them");
         }
         branch.key = null;
     }
@@ -145,14 +145,14 @@ final class TreeBuilder {
     /** A mapping or list whose end has not been parsed yet. */
     private static final class Branch {
 
-        private final Place place;
+        private final SourceLocation place;
         private final boolean isMapping;
         private final Map<String, Entry> entries = new LinkedHashMap<>();
-        private final List<Item> items = new ArrayList<>();
+        private final List<SourceItem> items = new ArrayList<>();
         private @Nullable String key;
-        private @Nullable Place keyPlace;
+        private @Nullable SourceLocation keyPlace;
 
-        private Branch(Place place, boolean isMapping) {
+        private Branch(SourceLocation place, boolean isMapping) {
             this.place = place;
             this.isMapping = isMapping;
         }

@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
  */
 public final class ConfluentVersions {
 
-    private static final Pattern PLATFORM = Pattern.compile("(\\d)\\.(\\d{1,2})(\\..*)?");
+    private static final Pattern PLATFORM_VERSION = Pattern.compile("(\\d)\\.(\\d{1,2})(\\..*)?");
 
     private ConfluentVersions() {}
 
     /**
      * Returns the Kafka version of a Confluent Platform version. Text that is not such a version is returned unchanged.
      */
-    public static String kafka(String platform) {
-        Matcher matcher = PLATFORM.matcher(platform);
+    public static String toKafkaVersion(String platformVersion) {
+        Matcher matcher = PLATFORM_VERSION.matcher(platformVersion);
         if (!matcher.matches()) {
-            return platform;
+            return platformVersion;
         }
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));

@@ -8,16 +8,16 @@ import java.util.regex.Pattern;
 /** Reads providers, regions and zones as the providers' own tools spell them. */
 public final class Regions {
 
-    private static final Pattern AWS = Pattern.compile("(?:us|eu|ap|sa|ca|me|af|il|mx|cn)(?:-gov)?-[a-z]+-\\d");
-    private static final Pattern AWS_ZONE = Pattern.compile("(" + AWS.pattern() + ")[a-z]");
-    private static final Pattern GCP =
+    private static final Pattern AWS_REGION = Pattern.compile("(?:us|eu|ap|sa|ca|me|af|il|mx|cn)(?:-gov)?-[a-z]+-\\d");
+    private static final Pattern AWS_ZONE = Pattern.compile("(" + AWS_REGION.pattern() + ")[a-z]");
+    private static final Pattern GCP_REGION =
             Pattern.compile("(?:us|europe|asia|australia|northamerica|southamerica|africa|me)-[a-z]+\\d{1,2}");
-    private static final Pattern GCP_ZONE = Pattern.compile("(" + GCP.pattern() + ")-[a-z]");
+    private static final Pattern GCP_ZONE = Pattern.compile("(" + GCP_REGION.pattern() + ")-[a-z]");
 
     private Regions() {}
 
     /** Converts a region such as {@code US_EAST_1} to the inventory's spelling, {@code us-east-1}. */
-    public static String region(String text) {
+    public static String normalizeRegion(String text) {
         return text.toLowerCase(Locale.ROOT).replace('_', '-').replace(" ", "");
     }
 
@@ -25,7 +25,7 @@ public final class Regions {
      * Converts a provider such as {@code AWS_VPC} or {@code AZURE_AZ} to the inventory's spelling, {@code aws} or
      * {@code azure}.
      */
-    public static String provider(String text) {
+    public static String normalizeProvider(String text) {
         return text.toLowerCase(Locale.ROOT).replaceFirst("[_-].*", "");
     }
 
@@ -33,14 +33,14 @@ public final class Regions {
      * Sets the row's provider and region if the name of a datacenter or zone is that of an AWS or Google Cloud region
      * or zone.
      */
-    public static void copyFrom(String name, FactRow row) {
-        String lower = name.toLowerCase(Locale.ROOT);
-        if (AWS.matcher(lower).matches() || AWS_ZONE.matcher(lower).matches()) {
+    public static void inferProviderAndRegion(String name, FactRow row) {
+        String lowerCaseName = name.toLowerCase(Locale.ROOT);
+        if (AWS_REGION.matcher(lowerCaseName).matches() || AWS_ZONE.matcher(lowerCaseName).matches()) {
             row.with(Column.PROVIDER, "aws")
-                    .with(Column.REGION, AWS_ZONE.matcher(lower).replaceFirst("$1"));
-        } else if (GCP.matcher(lower).matches() || GCP_ZONE.matcher(lower).matches()) {
+                    .with(Column.REGION, AWS_ZONE.matcher(lowerCaseName).replaceFirst("$1"));
+        } else if (GCP_REGION.matcher(lowerCaseName).matches() || GCP_ZONE.matcher(lowerCaseName).matches()) {
             row.with(Column.PROVIDER, "gcp")
-                    .with(Column.REGION, GCP_ZONE.matcher(lower).replaceFirst("$1"));
+                    .with(Column.REGION, GCP_ZONE.matcher(lowerCaseName).replaceFirst("$1"));
         }
     }
 }

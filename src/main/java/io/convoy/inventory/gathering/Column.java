@@ -47,9 +47,9 @@ public enum Column {
      * The optional columns against which labels are checked for typos. A misspelled optional column would otherwise
      * silently become a label.
      */
-    private static final List<Column> MISSED = List.of(ENVIRONMENT, TIER, TEAM, CONTACT, RACK, NODE_SIZE, DATA_SIZE);
+    private static final List<Column> OPTIONAL_COLUMNS = List.of(ENVIRONMENT, TIER, TEAM, CONTACT, RACK, NODE_SIZE, DATA_SIZE);
 
-    private static final int LONGEST = 64;
+    private static final int MAX_HEADER_LENGTH = 64;
 
     /**
      * Matches prefixes of variable and tag names that only identify the subject, such as {@code kafka_} or {@code
@@ -60,10 +60,10 @@ public enum Column {
     /** Matches the unit in a header, as in {@code Size (TB)} and {@code size_gb}. */
     private static final Pattern UNIT = Pattern.compile("(?i)\\([^()]*\\)|[ _-]?[kmgtp]i?b$");
 
-    private static final Map<String, Column> BY_LETTERS = byLetters();
+    private static final Map<String, Column> BY_NORMALIZED_NAME = indexByName();
 
-    private final String same;
-    private final String similar;
+    private final String aliases;
+    private final String synonyms;
 
     Column() {
         this("", "");
@@ -76,60 +76,60 @@ public enum Column {
      * @param synonyms headers that may mean this column or something else; a table that uses one gets a note or an
      *     error
      */
-    Column(String same, String similar) {
-        this.same = same;
-        this.similar = similar;
+    Column(String aliases, String synonyms) {
+        this.aliases = aliases;
+        this.synonyms = synonyms;
     }
 
     /**
      * Finds the column for a header, ignoring case and separators: {@code node_size}, {@code Node Size} and {@code
      * NodeSize} all match.
      */
-    public static Optional<Column> of(String header) {
-        return Optional.ofNullable(BY_LETTERS.get(letters(header)));
+    public static Optional<Column> findByHeader(String header) {
+        return Optional.ofNullable(BY_NORMALIZED_NAME.get(normalizeName(header)));
     }
 
     /**
      * Finds the column for the name of a variable or tag. Unlike {@link #findByHeader}, this accepts synonyms and
      * prefixes: {@code env} is the environment, and {@code kafka_version} is the version.
      */
-    public static Optional<Column> near(String name) {
-        return nearly(name).or(() -> nearly(PREFIX.matcher(name).replaceFirst("")));
+    public static Optional<Column> findByVariableName(String name) {
+        return findByNameOrSynonym(name).or(() -> findByNameOrSynonym(PREFIX.matcher(name).replaceFirst("")));
     }
 
-    private static Optional<Column> nearly(String name) {
-        String letters = letters(name);
-        return of(name).or(() -> Arrays.stream(values())
-                .filter(column -> isAmong(column.similar, letters))
+    private static Optional<Column> findByNameOrSynonym(String name) {
+        String normalized = normalizeName(name);
+        return findByHeader(name).or(() -> Arrays.stream(values())
+                .filter(column -> containsWord(column.synonyms, normalized))
                 .findFirst());
     }
 
     /** Returns the optional column that the header probably stands for, among those that the table lacks. */
-    public static Optional<Column> meantBy(String header, Set<Column> present) {
-        return MISSED.stream()
-                .filter(column -> !present.contains(column) && column.isMeantBy(header))
+    public static Optional<Column> findIntendedColumn(String header, Set<Column> presentColumns) {
+        return OPTIONAL_COLUMNS.stream()
+                .filter(column -> !presentColumns.contains(column) && column.resemblesHeader(header))
                 .findFirst();
     }
 
     /** Returns whether the header is a synonym of this column, as opposed to a typing error. */
     public boolean hasSynonym(String header) {
-        return isAmong(similar, letters(header));
+        return containsWord(synonyms, normalizeName(header));
     }
 
-    public boolean isMeantBy(String header) {
-        if (header.length() > LONGEST) {
+    public boolean resemblesHeader(String header) {
+        if (header.length() > MAX_HEADER_LENGTH) {
             return false;
         }
-        String letters = letters(UNIT.matcher(header).replaceFirst(""));
-        String own = letters(name());
-        return isAmong(similar, letters) || NearestWord.distance(own, letters) <= (own.length() > 5 ? 2 : 1);
+        String normalized = normalizeName(UNIT.matcher(header).replaceFirst(""));
+        String columnName = normalizeName(name());
+        return containsWord(synonyms, normalized) || NearestWord.editDistance(columnName, normalized) <= (columnName.length() > 5 ? 2 : 1);
     }
 
-    private static Map<String, Column> byLetters() {
+    private static Map<String, Column> indexByName() {
         Map<String, Column> columns = new HashMap<>();
         for (Column column : values()) {
-            columns.put(letters(column.name()), column);
-            for (String word : List.of(column.same.split(" "))) {
+            columns.put(normalizeName(column.name()), column);
+            for (String word : List.of(column.aliases.split(" "))) {
                 columns.put(word, column);
             }
         }
@@ -137,7 +137,7 @@ public enum Column {
         return columns;
     }
 
-    private static boolean isAmong(String words, String word) {
+    private static boolean containsWord(String words, String word) {
         return !word.isEmpty() && List.of(words.split(" ")).contains(word);
     }
 
@@ -149,7 +149,7 @@ public enum Column {
      * Converts a name to lower case and removes its separators. The prefix {@code u_}, which ServiceNow gives to custom
      * columns, is removed too.
      */
-    private static String letters(String text) {
+    private static String normalizeName(String text) {
         return text.toLowerCase(Locale.ROOT).replaceFirst("^u_", "").replaceAll("[^\\p{L}\\p{M}\\p{N}()%$]", "");
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.inventory.gathering;
 
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Place;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceLocation;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -12,31 +12,31 @@ import java.util.Set;
 /** The values that one location in a source gives for a node, or a group of identical nodes, and for their cluster. */
 public final class FactRow {
 
-    private final Place place;
-    private final boolean ofTable;
+    private final SourceLocation place;
+    private final boolean fromTable;
     private final Map<Column, Scalar> facts = new EnumMap<>(Column.class);
     private final Map<String, Scalar> labels = new LinkedHashMap<>();
-    private final Set<Column> guesses = EnumSet.noneOf(Column.class);
+    private final Set<Column> guessedColumns = EnumSet.noneOf(Column.class);
 
-    private FactRow(Place place, boolean ofTable) {
+    private FactRow(SourceLocation place, boolean fromTable) {
         this.place = place;
-        this.ofTable = ofTable;
+        this.fromTable = fromTable;
     }
 
     /** Creates a row of a hand-written table. A missing required value is an error. */
-    public static FactRow ofTable(Place place) {
+    public static FactRow fromTable(SourceLocation place) {
         return new FactRow(place, true);
     }
 
     /** Creates a row from a tool's output. Values may be missing, because a tool does not know everything. */
-    public static FactRow ofTool(Place place) {
+    public static FactRow fromTool(SourceLocation place) {
         return new FactRow(place, false);
     }
 
     /** Sets a column's value, unless the text is blank or the column already has a value. */
-    public FactRow with(Column column, Place at, String text) {
+    public FactRow with(Column column, SourceLocation valuePlace, String text) {
         if (!text.isBlank()) {
-            facts.putIfAbsent(column, new Scalar(at, text.strip()));
+            facts.putIfAbsent(column, new Scalar(valuePlace, text.strip()));
         }
         return this;
     }
@@ -46,18 +46,18 @@ public final class FactRow {
     }
 
     /** Sets a column's value and marks it as inferred rather than stated. */
-    void guess(Column column, String text) {
+    void setGuessed(Column column, String text) {
         with(column, text);
-        guesses.add(column);
+        guessedColumns.add(column);
     }
 
     boolean isGuessed(Column column) {
-        return guesses.contains(column);
+        return guessedColumns.contains(column);
     }
 
-    public FactRow label(String key, Place at, String text) {
+    public FactRow withLabel(String key, SourceLocation valuePlace, String text) {
         if (!text.isBlank()) {
-            labels.putIfAbsent(key, new Scalar(at, text.strip()));
+            labels.putIfAbsent(key, new Scalar(valuePlace, text.strip()));
         }
         return this;
     }
@@ -66,21 +66,21 @@ public final class FactRow {
      * Returns a copy of this row for a single host. It is used when the {@code nodes} cell lists host names instead of
      * a count.
      */
-    public FactRow ofHost(String host) {
-        FactRow row = new FactRow(place, ofTable);
+    public FactRow copyForHost(String host) {
+        FactRow row = new FactRow(place, fromTable);
         row.facts.putAll(facts);
         row.labels.putAll(labels);
-        row.guesses.addAll(guesses);
+        row.guessedColumns.addAll(guessedColumns);
         row.facts.remove(Column.NODES);
         return row.with(host.matches("[\\d.]+") ? Column.ADDRESS : Column.HOST, host);
     }
 
     /** Returns the column's value; an empty string if it has none. */
-    public String text(Column column) {
-        return fact(column).map(Scalar::text).orElse("");
+    public String getText(Column column) {
+        return findValue(column).map(Scalar::text).orElse("");
     }
 
-    Optional<Scalar> fact(Column column) {
+    Optional<Scalar> findValue(Column column) {
         return Optional.ofNullable(facts.get(column));
     }
 
@@ -88,12 +88,12 @@ public final class FactRow {
         return labels;
     }
 
-    Place place() {
+    SourceLocation place() {
         return place;
     }
 
-    boolean isOfTable() {
-        return ofTable;
+    boolean isFromTable() {
+        return fromTable;
     }
 
     /** Returns whether the row describes a single node rather than a count of nodes. */
@@ -101,7 +101,7 @@ public final class FactRow {
         return facts.containsKey(Column.HOST) || facts.containsKey(Column.ADDRESS);
     }
 
-    void copy(Column column, Facts to, String key) {
-        fact(column).ifPresent(fact -> to.add(key, fact));
+    void copyValue(Column column, MergedFacts target, String key) {
+        findValue(column).ifPresent(fact -> target.add(key, fact));
     }
 }

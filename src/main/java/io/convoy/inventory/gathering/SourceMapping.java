@@ -1,6 +1,6 @@
 package io.convoy.inventory.gathering;
 
-import io.convoy.inventory.file.Item.Scalar;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -29,17 +29,17 @@ public record SourceMapping(Map<String, String> columns, Map<String, String> clu
      * Returns the column name, {@code label} or {@code ignore} to which the header is mapped; empty if it is not
      * mapped.
      */
-    public Optional<String> column(String header) {
+    public Optional<String> findColumnTarget(String header) {
         return Optional.ofNullable(columns.get(header.strip().toLowerCase(Locale.ROOT)));
     }
 
-    public Optional<Scalar> value(Column column) {
+    public Optional<Scalar> findDefault(Column column) {
         return Optional.ofNullable(values.get(column));
     }
 
-    void fill(Column column, Facts facts, String key) {
+    void fillDefault(Column column, MergedFacts facts, String key) {
         if (!facts.has(key)) {
-            value(column).ifPresent(value -> facts.add(key, value));
+            findDefault(column).ifPresent(value -> facts.add(key, value));
         }
     }
 }

@@ -26,7 +26,7 @@ record PemFile(String text) {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
-    KeyStore store(char[] password) throws GeneralSecurityException, IOException {
+    KeyStore toKeyStore(char[] password) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         List<Certificate> certificates = new ArrayList<>();
@@ -37,8 +37,8 @@ record PemFile(String text) {
                 case "CERTIFICATE" ->
                     certificates.add(CertificateFactory.getInstance("X.509")
                             .generateCertificate(new ByteArrayInputStream(content)));
-                case "PRIVATE KEY" -> key = key(new PKCS8EncodedKeySpec(content));
-                case "ENCRYPTED PRIVATE KEY" -> key = key(decrypted(content, password));
+                case "PRIVATE KEY" -> key = parsePrivateKey(new PKCS8EncodedKeySpec(content));
+                case "ENCRYPTED PRIVATE KEY" -> key = parsePrivateKey(decryptKey(content, password));
                 default ->
                     throw new IllegalArgumentException(
                             "it has a block '" + block.group(1) + "': convert it with 'openssl pkcs8 -topk8'");
@@ -54,7 +54,7 @@ record PemFile(String text) {
         return store;
     }
 
-    private static PKCS8EncodedKeySpec decrypted(byte[] content, char[] password)
+    private static PKCS8EncodedKeySpec decryptKey(byte[] content, char[] password)
             throws GeneralSecurityException, IOException {
         EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(content);
         String algorithm = encrypted.getAlgParameters().toString();
@@ -70,10 +70,10 @@ record PemFile(String text) {
      * Tries each supported algorithm in turn. PKCS #8 names the key's algorithm, but the JDK requires the caller to
      * choose it.
      */
-    private static PrivateKey key(PKCS8EncodedKeySpec content) throws GeneralSecurityException {
+    private static PrivateKey parsePrivateKey(PKCS8EncodedKeySpec keySpec) throws GeneralSecurityException {
         for (String algorithm : ALGORITHMS) {
             try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(content);
+                return KeyFactory.getInstance(algorithm).generatePrivate(keySpec);
             } catch (InvalidKeySpecException e) {
                 // The key has a different algorithm, so try the next one.
             }

@@ -2,7 +2,7 @@ package io.convoy.inventory.keys;
 
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.KafkaSecurity.Store;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlsContexts {
 
-    private static final long FRESH_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long CACHE_TTL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Function<SecretReference, Optional<String>> secrets;
-    private final Map<Tls, Made> made = new ConcurrentHashMap<>();
+    private final Map<Tls, CachedContext> cache = new ConcurrentHashMap<>();
 
-    private record Made(SSLContext context, long nanos) {
+    private record CachedContext(SSLContext context, long createdAtNanos) {
         boolean isFresh() {
-            return System.nanoTime() - nanos < FRESH_NANOS;
+            return System.nanoTime() - createdAtNanos < CACHE_TTL_NANOS;
         }
     }
 
@@ -53,82 +53,82 @@ public final class TlsContexts {
      *
      * @throws UnusableStoreException if a store does not exist, is not allowed or cannot be opened
      */
-    public SSLContext of(Tls tls) {
-        return made.compute(tls, (same, known) -> known != null && known.isFresh() ? known : make(tls))
+    public SSLContext getContext(Tls tls) {
+        return cache.compute(tls, (key, cached) -> cached != null && cached.isFresh() ? cached : createContext(tls))
                 .context();
     }
 
-    private Made make(Tls tls) {
+    private CachedContext createContext(Tls tls) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys(tls), trust(tls), null);
-            return new Made(context, System.nanoTime());
+            context.init(createKeyManagers(tls), createTrustManagers(tls), null);
+            return new CachedContext(context, System.nanoTime());
         } catch (GeneralSecurityException e) {
             throw new UnusableStoreException("TLS cannot be set up: " + e.getMessage());
         }
     }
 
-    private TrustManager @Nullable [] trust(Tls tls) throws GeneralSecurityException {
+    private TrustManager @Nullable [] createTrustManagers(Tls tls) throws GeneralSecurityException {
         if (tls.trustStore().isEmpty()) {
             return null;
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(open("trustStore", tls.trustStore().get()));
+        factory.init(openStore("trustStore", tls.trustStore().get()));
         return factory.getTrustManagers();
     }
 
-    private KeyManager @Nullable [] keys(Tls tls) throws GeneralSecurityException {
+    private KeyManager @Nullable [] createKeyManagers(Tls tls) throws GeneralSecurityException {
         if (tls.keyStore().isEmpty()) {
             return null;
         }
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(
-                open("keyStore", tls.keyStore().get()),
-                password("keyStore", tls.keyStore().get()));
+                openStore("keyStore", tls.keyStore().get()),
+                resolvePassword("keyStore", tls.keyStore().get()));
         return factory.getKeyManagers();
     }
 
-    private KeyStore open(String key, Store store) {
-        char[] password = password(key, store);
+    private KeyStore openStore(String settingName, Store store) {
+        char[] password = resolvePassword(settingName, store);
         if (!store.file().isAllowed() || !Files.isReadable(Path.of(store.path()))) {
-            throw unusable(
-                    key,
+            throw unusableStore(
+                    settingName,
                     store,
                     "it does not exist, Convoy may not read it, or the server's convoy.secrets does not allow it");
         }
         try {
-            KeyStore opened = store.path().endsWith(".pem")
-                    ? new PemFile(Files.readString(Path.of(store.path()))).store(password)
+            KeyStore keyStore = store.path().endsWith(".pem")
+                    ? new PemFile(Files.readString(Path.of(store.path()))).toKeyStore(password)
                     : KeyStore.getInstance(new File(store.path()), password.length == 0 ? null : password);
-            if (opened.size() == 0) {
-                throw unusable(key, store, "there is nothing in it that its password opens");
+            if (keyStore.size() == 0) {
+                throw unusableStore(settingName, store, "there is nothing in it that its password opens");
             }
-            return opened;
+            return keyStore;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw unusable(key, store, String.valueOf(e.getMessage()));
+            throw unusableStore(settingName, store, String.valueOf(e.getMessage()));
         }
     }
 
-    private char[] password(String key, Store store) {
+    private char[] resolvePassword(String settingName, Store store) {
         return store.password()
-                .map(reference -> findPassword(key, reference)
-                        .orElseThrow(() -> new UnusableStoreException(key + "Password (" + reference
+                .map(reference -> findPassword(settingName, reference)
+                        .orElseThrow(() -> new UnusableStoreException(settingName + "Password (" + reference
                                 + ") cannot be used: it is not set, not readable, or not allowed by the server's"
                                 + " convoy.secrets")))
                 .orElse("")
                 .toCharArray();
     }
 
-    private Optional<String> findPassword(String key, SecretReference reference) {
+    private Optional<String> findPassword(String settingName, SecretReference reference) {
         try {
             return secrets.apply(reference);
         } catch (IllegalStateException e) {
-            throw new UnusableStoreException(key + "Password (" + reference + ") cannot be used: " + e.getMessage());
+            throw new UnusableStoreException(settingName + "Password (" + reference + ") cannot be used: " + e.getMessage());
         }
     }
 
-    private static UnusableStoreException unusable(String key, Store store, String why) {
-        return new UnusableStoreException(key + " (" + store.file() + ") cannot be used: " + why);
+    private static UnusableStoreException unusableStore(String settingName, Store store, String reason) {
+        return new UnusableStoreException(settingName + " (" + store.file() + ") cannot be used: " + reason);
     }
 
     /**

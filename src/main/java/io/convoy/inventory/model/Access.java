@@ -23,7 +23,7 @@ public record Access(
         Optional<SecretReference> credentials,
         Optional<Jmx> jmx,
         Optional<KafkaSecurity> security,
-        Route route,
+        NodeRoute route,
         Optional<KubernetesAccess> kubernetes,
         Optional<Reaper> reaper) {
 
@@ -37,7 +37,7 @@ public record Access(
             Optional<SecretReference> credentials,
             Optional<Jmx> jmx,
             Optional<KafkaSecurity> security,
-            Route route,
+            NodeRoute route,
             Optional<KubernetesAccess> kubernetes) {
         this(contactPoints, credentials, jmx, security, route, kubernetes, Optional.empty());
     }
@@ -48,7 +48,7 @@ public record Access(
             Optional<SecretReference> credentials,
             Optional<Jmx> jmx,
             Optional<KafkaSecurity> security,
-            Route route) {
+            NodeRoute route) {
         this(contactPoints, credentials, jmx, security, route, Optional.empty());
     }
 
@@ -58,7 +58,7 @@ public record Access(
             Optional<SecretReference> credentials,
             Optional<Jmx> jmx,
             Optional<KafkaSecurity> security) {
-        this(contactPoints, credentials, jmx, security, Route.PLAIN);
+        this(contactPoints, credentials, jmx, security, NodeRoute.DIRECT);
     }
 
     /** Creates the settings for unencrypted connections. */
@@ -78,11 +78,11 @@ public record Access(
      */
     public record Reaper(String url, Optional<SecretReference> credentials) {
 
-        private static final Pattern FORM = Pattern.compile("https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9._/-]*)?");
+        private static final Pattern URL_SYNTAX = Pattern.compile("https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9._/-]*)?");
 
         public Reaper {
             url = url.strip().replaceAll("/+$", "");
-            if (!FORM.matcher(url).matches()) {
+            if (!URL_SYNTAX.matcher(url).matches()) {
                 throw new IllegalArgumentException(
                         "Reaper's address is a URL such as http://reaper.example.com:8080, without user or password");
             }
@@ -101,13 +101,13 @@ public record Access(
      *     connects directly
      */
     public record Jmx(
-            int port, Optional<SecretReference> credentials, Optional<Route.Tls> tls, Optional<String> command) {
+            int port, Optional<SecretReference> credentials, Optional<NodeRoute.Tls> tls, Optional<String> command) {
 
         public static final int DEFAULT_PORT = 7199;
 
         public Jmx {
-            Endpoint.port(port);
-            command.ifPresent(Words::word);
+            Endpoint.requireValidPort(port);
+            command.ifPresent(ValueSyntax::requireIdentifier);
         }
 
         public Jmx(int port, Optional<SecretReference> credentials) {

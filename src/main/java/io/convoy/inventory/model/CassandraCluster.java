@@ -6,18 +6,18 @@ import java.util.function.Function;
 
 /** The inventory entry of a Cassandra cluster. */
 public record CassandraCluster(
-        ClusterProfile profile, List<Datacenter> datacenters, Optional<Access> access, Optional<Target> target)
+        ClusterProfile profile, List<Datacenter> datacenters, Optional<Access> access, Optional<MigrationTarget> target)
         implements Cluster {
 
     public CassandraCluster {
         datacenters = List.copyOf(datacenters);
-        Target.Consistency.check(profile.name(), datacenters, target);
-        Target.Consistency.checkNoControllers(datacenters, target);
+        MigrationTarget.Consistency.checkDatacenters(profile.name(), datacenters, target);
+        MigrationTarget.Consistency.checkNoControllers(datacenters, target);
     }
 
     @Override
-    public Kind kind() {
-        return Kind.CASSANDRA;
+    public ClusterKind kind() {
+        return ClusterKind.CASSANDRA;
     }
 
     @Override

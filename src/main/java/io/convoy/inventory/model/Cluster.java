@@ -12,7 +12,7 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
 
     ClusterProfile profile();
 
-    Kind kind();
+    ClusterKind kind();
 
     /** Returns the cluster's current datacenters. There is at least one. */
     List<Datacenter> datacenters();
@@ -20,7 +20,7 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
     Optional<Access> access();
 
     /** Returns the migration target; empty if none has been defined yet. */
-    Optional<Target> target();
+    Optional<MigrationTarget> target();
 
     /** Applies the function that corresponds to this cluster's kind and returns its result. */
     <T> T match(Function<CassandraCluster, T> cassandra, Function<KafkaCluster, T> kafka);
@@ -56,14 +56,14 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
 
     /** Returns whether the target nodes are managed by a Kubernetes operator. */
     default boolean movesToKubernetes() {
-        return target().flatMap(Target::access).flatMap(Access::kubernetes).isPresent();
+        return target().flatMap(MigrationTarget::access).flatMap(Access::kubernetes).isPresent();
     }
 
     default int nodeCount() {
         return datacenters().stream().mapToInt(Datacenter::nodeCount).sum();
     }
 
-    default Optional<Datacenter> datacenter(String datacenterName) {
+    default Optional<Datacenter> findDatacenter(String datacenterName) {
         return datacenters().stream()
                 .filter(datacenter -> datacenter.name().equals(datacenterName))
                 .findFirst();

@@ -14,6 +14,6 @@ import java.util.Optional;
 public record ClusterProfile(ClusterName name, String version, Ownership standing, Optional<ByteSize> dataSize) {
 
     public ClusterProfile {
-        Words.version(version);
+        ValueSyntax.requireVersion(version);
     }
 }

@@ -19,9 +19,9 @@ public record CountedNodes(List<Group> groups) implements NodeLayout {
         if (groups.isEmpty()) {
             throw new IllegalArgumentException("A datacenter has at least one rack");
         }
-        Set<List<Object>> seen = new HashSet<>();
+        Set<List<Object>> seenGroups = new HashSet<>();
         for (Group group : groups) {
-            if (!seen.add(List.of(group.rack(), group.nodeSize()))) {
+            if (!seenGroups.add(List.of(group.rack(), group.nodeSize()))) {
                 throw new IllegalArgumentException("Rack '" + group.rack()
                         + "' is listed twice with the same node size: add up its nodes in one entry");
             }
@@ -32,14 +32,14 @@ public record CountedNodes(List<Group> groups) implements NodeLayout {
     public record Group(String rack, int nodes, Optional<String> nodeSize) {
 
         /** The maximum number of nodes in a group. A larger number is assumed to be a typing error. */
-        public static final int MOST_NODES = 10_000;
+        public static final int MAX_NODES = 10_000;
 
         public Group {
-            Words.word(rack);
-            nodeSize.ifPresent(Words::word);
-            if (nodes < 1 || nodes > MOST_NODES) {
+            ValueSyntax.requireIdentifier(rack);
+            nodeSize.ifPresent(ValueSyntax::requireIdentifier);
+            if (nodes < 1 || nodes > MAX_NODES) {
                 throw new IllegalArgumentException(
-                        "Rack '" + rack + "' has " + nodes + " nodes: write a number from 1 to " + MOST_NODES);
+                        "Rack '" + rack + "' has " + nodes + " nodes: write a number from 1 to " + MAX_NODES);
             }
         }
     }
@@ -56,10 +56,10 @@ public record CountedNodes(List<Group> groups) implements NodeLayout {
     @Override
     public List<Node> nodes(ClusterName cluster, String datacenter) {
         List<Node> nodes = new ArrayList<>();
-        Map<String, Integer> numbers = new HashMap<>();
+        Map<String, Integer> lastNumberByRack = new HashMap<>();
         for (Group group : groups) {
             for (int i = 0; i < group.nodes(); i++) {
-                int number = numbers.merge(group.rack(), 1, Integer::sum);
+                int number = lastNumberByRack.merge(group.rack(), 1, Integer::sum);
                 String name = cluster + "-" + datacenter + "-" + group.rack() + "-" + number;
                 nodes.add(new Node(name, Optional.empty(), group.rack(), group.nodeSize()));
             }

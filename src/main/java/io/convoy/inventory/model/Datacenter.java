@@ -17,11 +17,11 @@ public record Datacenter(
         String name, String provider, String region, NodeLayout layout, Optional<NodeLayout> controllers) {
 
     public Datacenter {
-        Words.word(name);
-        Words.lowerCaseWord(provider);
-        Words.lowerCaseWord(region);
+        ValueSyntax.requireIdentifier(name);
+        ValueSyntax.requireLowerCaseIdentifier(provider);
+        ValueSyntax.requireLowerCaseIdentifier(region);
         if (controllers
-                .filter(apart -> !apart.getClass().equals(layout.getClass()))
+                .filter(controllerLayout -> !controllerLayout.getClass().equals(layout.getClass()))
                 .isPresent()) {
             throw new IllegalArgumentException(
                     "Datacenter '" + name + "' counts some nodes and names others: do the same with its controllers");
@@ -45,7 +45,7 @@ public record Datacenter(
     /** Returns the dedicated controllers. Controllers that are only counted get stable generated names. */
     public List<Node> controllerNodes(ClusterName cluster) {
         return controllers
-                .map(apart -> apart.nodes(cluster, name + "-controllers"))
+                .map(controllerLayout -> controllerLayout.nodes(cluster, name + "-controllers"))
                 .orElse(List.of());
     }
 

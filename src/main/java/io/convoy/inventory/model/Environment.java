@@ -10,7 +10,7 @@ public enum Environment {
 
     /** Reads {@code production}, {@code staging} or {@code development}, in any case. */
     public static Environment parse(String text) {
-        return Words.oneOf(Environment.class, "an environment", text);
+        return ValueSyntax.parseEnum(Environment.class, "an environment", text);
     }
 
     /** Returns the lower-case name that files and the API use. */

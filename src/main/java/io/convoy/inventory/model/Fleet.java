@@ -12,7 +12,7 @@ public record Fleet(String name, List<Cluster> clusters) {
     public static final String DEFAULT_NAME = "default";
 
     public Fleet {
-        checkedName(name);
+        requireValidName(name);
         clusters = List.copyOf(clusters);
         Set<ClusterName> names = new HashSet<>();
         for (Cluster cluster : clusters) {
@@ -23,7 +23,7 @@ public record Fleet(String name, List<Cluster> clusters) {
     }
 
     /** Returns the text if it is a valid fleet name. Fleet names follow the same rules as cluster names. */
-    public static String checkedName(String text) {
+    public static String requireValidName(String text) {
         if (!ClusterName.isValid(text)) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not a valid fleet name: use a DNS label (a-z,"
                     + " 0-9 and '-' inside, at most 63 characters)");

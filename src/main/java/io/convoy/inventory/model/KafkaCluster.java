@@ -12,23 +12,23 @@ public record KafkaCluster(
         ClusterProfile profile,
         List<Datacenter> datacenters,
         Optional<Access> access,
-        Optional<Target> target,
+        Optional<MigrationTarget> target,
         Optional<KafkaMetadata> metadata)
         implements Cluster {
 
     /**
      * The label that names the managed service or Kubernetes operator that runs the brokers, such as {@code strimzi}.
      */
-    public static final String RUN_BY = "brokers-run-by";
+    public static final String MANAGED_BY_LABEL = "brokers-run-by";
 
     public KafkaCluster {
         datacenters = List.copyOf(datacenters);
-        Target.Consistency.check(profile.name(), datacenters, target);
+        MigrationTarget.Consistency.checkDatacenters(profile.name(), datacenters, target);
     }
 
     @Override
-    public Kind kind() {
-        return Kind.KAFKA;
+    public ClusterKind kind() {
+        return ClusterKind.KAFKA;
     }
 
     @Override

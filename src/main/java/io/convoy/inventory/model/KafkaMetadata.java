@@ -27,20 +27,20 @@ public record KafkaMetadata(
         KRAFT
     }
 
-    private static final int LONGEST_CHROOT = 1_000;
+    private static final int MAX_CHROOT_LENGTH = 1_000;
 
     public static final KafkaMetadata KRAFT = new KafkaMetadata(Mode.KRAFT, List.of(), Optional.empty(), List.of());
 
     public KafkaMetadata {
         servers = List.copyOf(servers);
         sharedWith = List.copyOf(sharedWith);
-        chroot.ifPresent(KafkaMetadata::checkedChroot);
-        boolean zookeeper = mode == Mode.ZOOKEEPER;
-        if (zookeeper == servers.isEmpty()) {
+        chroot.ifPresent(KafkaMetadata::requireValidChroot);
+        boolean usesZooKeeper = mode == Mode.ZOOKEEPER;
+        if (usesZooKeeper == servers.isEmpty()) {
             throw new IllegalArgumentException(
                     "ZooKeeper servers are named when, and only when, the mode is zookeeper");
         }
-        if (!zookeeper && (chroot.isPresent() || !sharedWith.isEmpty() || credentials.isPresent())) {
+        if (!usesZooKeeper && (chroot.isPresent() || !sharedWith.isEmpty() || credentials.isPresent())) {
             throw new IllegalArgumentException("Only ZooKeeper has a chroot and a super user, and is shared");
         }
     }
@@ -50,9 +50,9 @@ public record KafkaMetadata(
         this(mode, servers, chroot, sharedWith, Optional.empty());
     }
 
-    public static String checkedChroot(String path) {
+    public static String requireValidChroot(String path) {
         // Check the length first, because the regular expression takes one stack frame per path segment.
-        if (path.length() > LONGEST_CHROOT || !path.matches("(/[A-Za-z0-9._-]+)+")) {
+        if (path.length() > MAX_CHROOT_LENGTH || !path.matches("(/[A-Za-z0-9._-]+)+")) {
             throw new IllegalArgumentException(Quoted.of(path) + " is not a chroot: write a path such as /clicks");
         }
         return path;

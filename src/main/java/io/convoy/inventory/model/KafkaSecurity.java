@@ -20,7 +20,7 @@ public record KafkaSecurity(
             new KafkaSecurity(Protocol.PLAINTEXT, Optional.empty(), Optional.empty(), Optional.empty());
 
     public KafkaSecurity {
-        if (protocol.logsIn() != mechanism.isPresent()) {
+        if (protocol.usesSasl() != mechanism.isPresent()) {
             throw new IllegalArgumentException(protocol + " comes with a SASL mechanism if and only if it logs in");
         }
     }
@@ -32,11 +32,11 @@ public record KafkaSecurity(
         SASL_PLAINTEXT,
         SASL_SSL;
 
-        public boolean logsIn() {
+        public boolean usesSasl() {
             return this == SASL_PLAINTEXT || this == SASL_SSL;
         }
 
-        public boolean encrypts() {
+        public boolean usesTls() {
             return this == SSL || this == SASL_SSL;
         }
 
@@ -45,7 +45,7 @@ public record KafkaSecurity(
                     .filter(protocol -> protocol.name().equalsIgnoreCase(text))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            Quoted.of(text) + " is not a security protocol: write one of " + words(values())));
+                            Quoted.of(text) + " is not a security protocol: write one of " + joinNames(values())));
         }
     }
 
@@ -60,7 +60,7 @@ public record KafkaSecurity(
                     .filter(mechanism -> mechanism.toString().equalsIgnoreCase(text))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(Quoted.of(text)
-                            + " is not a SASL mechanism that Convoy knows: write one of " + words(values())
+                            + " is not a SASL mechanism that Convoy knows: write one of " + joinNames(values())
                             + ". Where brokers only know others (Kerberos, OAuth), give them a listener for Convoy with one"
                             + " of these, or with SSL and certificates"));
         }
@@ -80,20 +80,20 @@ public record KafkaSecurity(
      */
     public record Store(SecretReference file, Optional<SecretReference> password) {
 
-        private static final String FILE = "file:";
+        private static final String FILE_PREFIX = "file:";
 
         public Store {
-            if (!file.value().startsWith(FILE)) {
+            if (!file.value().startsWith(FILE_PREFIX)) {
                 throw new IllegalArgumentException("A store is a file: write file:/path");
             }
         }
 
         public String path() {
-            return file.value().substring(FILE.length());
+            return file.value().substring(FILE_PREFIX.length());
         }
     }
 
-    private static String words(Object[] values) {
+    private static String joinNames(Object[] values) {
         return Arrays.stream(values).map(Object::toString).collect(Collectors.joining(", "));
     }
 }

@@ -23,15 +23,15 @@ public record KubernetesAccess(
         Optional<SecretReference> template,
         boolean standardRebuild) {
 
-    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-    private static final Pattern CONTEXT = Pattern.compile("[^\\p{Cntrl}]{1,253}");
+    private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+    private static final Pattern CONTEXT_NAME = Pattern.compile("[^\\p{Cntrl}]{1,253}");
 
     public KubernetesAccess {
-        kubeconfig.ifPresent(KubernetesAccess::file);
-        template.ifPresent(KubernetesAccess::file);
-        context.ifPresent(KubernetesAccess::context);
-        label(namespace);
-        label(cluster);
+        kubeconfig.ifPresent(KubernetesAccess::requireFileReference);
+        template.ifPresent(KubernetesAccess::requireFileReference);
+        context.ifPresent(KubernetesAccess::requireValidContext);
+        requireDnsLabel(namespace);
+        requireDnsLabel(cluster);
         if (kubeconfig.isEmpty() && context.isPresent()) {
             throw new IllegalArgumentException("A context is one of a kubeconfig: add 'kubeconfig', or remove it");
         }
@@ -41,7 +41,7 @@ public record KubernetesAccess(
      * Returns the reference if it points to a file. A Kubernetes secret cannot hold the settings that are needed to
      * reach Kubernetes.
      */
-    public static SecretReference file(SecretReference reference) {
+    public static SecretReference requireFileReference(SecretReference reference) {
         if (!reference.value().startsWith("file:")) {
             throw new IllegalArgumentException("This is a file: write file:/path");
         }
@@ -52,16 +52,16 @@ public record KubernetesAccess(
      * Validates the name of a kubeconfig context. The check is lenient, because cloud providers use names such as
      * {@code arn:aws:eks:us-east-1:123:cluster/old}.
      */
-    public static String context(String text) {
-        if (!CONTEXT.matcher(text).matches()) {
+    public static String requireValidContext(String text) {
+        if (!CONTEXT_NAME.matcher(text).matches()) {
             throw new IllegalArgumentException(Quoted.of(text) + " is not a context of a kubeconfig");
         }
         return text;
     }
 
     /** Validates a name by the rules for Kubernetes namespaces and K8ssandra clusters. */
-    public static String label(String text) {
-        if (!LABEL.matcher(text).matches()) {
+    public static String requireDnsLabel(String text) {
+        if (!DNS_LABEL.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     Quoted.of(text) + " is not a name in Kubernetes: use a-z, 0-9 and '-' inside");
         }
@@ -69,7 +69,7 @@ public record KubernetesAccess(
     }
 
     /** Returns whether both use the same kubeconfig, context and namespace. */
-    public boolean isSamePlace(KubernetesAccess other) {
+    public boolean hasSameNamespaceAndContext(KubernetesAccess other) {
         return kubeconfig.equals(other.kubeconfig)
                 && context.equals(other.context)
                 && namespace.equals(other.namespace);

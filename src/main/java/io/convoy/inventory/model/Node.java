@@ -13,9 +13,9 @@ import java.util.Optional;
 public record Node(String name, Optional<String> address, String rack, Optional<String> nodeSize) {
 
     public Node {
-        Words.word(name);
-        address = address.map(Endpoint::host);
-        Words.word(rack);
-        nodeSize.ifPresent(Words::word);
+        ValueSyntax.requireIdentifier(name);
+        address = address.map(Endpoint::normalizeHost);
+        ValueSyntax.requireIdentifier(rack);
+        nodeSize.ifPresent(ValueSyntax::requireIdentifier);
     }
 }

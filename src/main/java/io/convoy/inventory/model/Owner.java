@@ -8,11 +8,11 @@ public record Owner(Optional<String> team, Optional<String> contact) {
     public static final Owner UNKNOWN = new Owner(Optional.empty(), Optional.empty());
 
     public Owner {
-        team = spoken(team);
-        contact = spoken(contact);
+        team = stripToNonEmpty(team);
+        contact = stripToNonEmpty(contact);
     }
 
-    private static Optional<String> spoken(Optional<String> text) {
+    private static Optional<String> stripToNonEmpty(Optional<String> text) {
         return text.map(String::strip).filter(stripped -> !stripped.isEmpty());
     }
 }

@@ -15,7 +15,7 @@ public record Ownership(Environment environment, String tier, Owner owner, Map<S
     public static final String DEFAULT_TIER = "standard";
 
     public Ownership {
-        Words.word(tier);
+        ValueSyntax.requireIdentifier(tier);
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     }
 }

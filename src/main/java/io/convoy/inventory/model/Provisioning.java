@@ -34,14 +34,14 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
                     + "|superDigest)");
 
     public Provisioning {
-        provisioner.ifPresent(Words::word);
-        version.ifPresent(Words::version);
+        provisioner.ifPresent(ValueSyntax::requireIdentifier);
+        version.ifPresent(ValueSyntax::requireVersion);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
     /** Returns the choices in the cluster's target, or the defaults if it has no target. */
     public static Provisioning of(Cluster cluster) {
-        return cluster.target().map(Target::provisioning).orElse(DEFAULT);
+        return cluster.target().map(MigrationTarget::provisioning).orElse(DEFAULT);
     }
 
     /** Returns the settings for {@code cassandra.yaml} or {@code server.properties}. */

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, UUID> {
 
-    private static final int LISTED = 20;
-    private static final int MOST_FACTS = 20;
-    private static final int LONGEST_FACT = 300;
+    private static final int MAX_LISTED_CHANGES = 20;
+    private static final int MAX_FACTS = 20;
+    private static final int MAX_FACT_LENGTH = 300;
 
     private final Clock clock;
 
@@ -35,28 +35,28 @@ public class ClusterHistory implements PanacheRepositoryBase<ClusterChangeRow, U
 
     /** Returns the cluster's last {@value #MAX_LISTED_CHANGES} changes, newest first. */
     @Transactional
-    public List<ImportedChange> of(ClusterName cluster) {
-        return find("cluster = ?1 order by at desc", cluster.value()).page(0, LISTED).list().stream()
+    public List<ImportedChange> listRecentChanges(ClusterName cluster) {
+        return find("cluster = ?1 order by at desc", cluster.value()).page(0, MAX_LISTED_CHANGES).list().stream()
                 .map(row -> new ImportedChange(row.at, row.actor, List.of(row.facts)))
                 .toList();
     }
 
     /** Records a change to a cluster. Call this within the import's transaction. */
-    void note(InventoryImport.ChangedCluster changed, Actor by) {
-        int more = changed.facts().size() - MOST_FACTS;
+    void recordChange(ImportResult.ChangedCluster changed, Actor actor) {
+        int omittedCount = changed.facts().size() - MAX_FACTS;
         ClusterChangeRow row = new ClusterChangeRow();
         row.id = UUID.randomUUID();
         row.cluster = changed.name().value();
         row.at = clock.instant();
-        row.actor = by.name();
+        row.actor = actor.name();
         row.facts = Stream.concat(
-                        changed.facts().stream().limit(MOST_FACTS).map(fact -> shortened(fact.toString())),
-                        more > 0 ? Stream.of("and " + more + " more") : Stream.empty())
+                        changed.facts().stream().limit(MAX_FACTS).map(fact -> truncate(fact.toString())),
+                        omittedCount > 0 ? Stream.of("and " + omittedCount + " more") : Stream.empty())
                 .toArray(String[]::new);
         persist(row);
     }
 
-    private static String shortened(String fact) {
-        return fact.length() > LONGEST_FACT ? fact.substring(0, LONGEST_FACT) + "…" : fact;
+    private static String truncate(String fact) {
+        return fact.length() > MAX_FACT_LENGTH ? fact.substring(0, MAX_FACT_LENGTH) + "…" : fact;
     }
 }

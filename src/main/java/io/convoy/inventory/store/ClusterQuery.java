@@ -2,8 +2,8 @@ package io.convoy.inventory.store;
 
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Kind;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param text a substring of the name, tier, version, owner, strategy or a label's value
  */
 public record ClusterQuery(
-        Optional<Kind> kind, Optional<String> provider, Optional<String> region, Optional<String> text)
+        Optional<ClusterKind> kind, Optional<String> provider, Optional<String> region, Optional<String> text)
         implements Predicate<Cluster> {
 
     public static final ClusterQuery ALL =
@@ -26,26 +26,26 @@ public record ClusterQuery(
     @Override
     public boolean test(Cluster cluster) {
         return kind.map(cluster.kind()::equals).orElse(true)
-                && cluster.datacenters().stream().anyMatch(this::admits)
-                && text.map(part -> mentions(cluster, part)).orElse(true);
+                && cluster.datacenters().stream().anyMatch(this::matchesDatacenter)
+                && text.map(searchText -> containsText(cluster, searchText)).orElse(true);
     }
 
-    private boolean admits(Datacenter datacenter) {
+    private boolean matchesDatacenter(Datacenter datacenter) {
         return provider.map(datacenter.provider()::equalsIgnoreCase).orElse(true)
                 && region.map(datacenter.region()::equalsIgnoreCase).orElse(true);
     }
 
-    private static boolean mentions(Cluster cluster, String part) {
-        String wanted = part.toLowerCase(Locale.ROOT);
-        return words(cluster).anyMatch(word -> word.toLowerCase(Locale.ROOT).contains(wanted));
+    private static boolean containsText(Cluster cluster, String searchText) {
+        String lowerCaseText = searchText.toLowerCase(Locale.ROOT);
+        return listSearchableTexts(cluster).anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(lowerCaseText));
     }
 
-    private static Stream<String> words(Cluster cluster) {
+    private static Stream<String> listSearchableTexts(Cluster cluster) {
         Stream<String> facts = Stream.of(cluster.name().value(), cluster.tier(), cluster.version());
         Stream<String> owner =
                 Stream.of(cluster.owner().team(), cluster.owner().contact()).flatMap(Optional::stream);
-        Stream<String> strategy = cluster.target().map(Target::strategy).stream();
+        Stream<String> strategy = cluster.target().map(MigrationTarget::strategy).stream();
         Stream<String> labels = cluster.labels().values().stream();
-        return Stream.of(facts, owner, strategy, labels).flatMap(words -> words);
+        return Stream.of(facts, owner, strategy, labels).flatMap(values -> values);
     }
 }

@@ -18,14 +18,14 @@ import java.util.Map;
  * @param missing the stored clusters of the fleet that the file does not name
  * @param unchanged the number of clusters that need no write
  */
-record FleetUpdate(String fleet, List<Draft> added, List<Draft> changed, List<ClusterName> gone, int unchanged) {
+record FleetUpdate(String fleet, List<PendingCluster> added, List<PendingCluster> changed, List<ClusterName> missing, int unchanged) {
 
     /** A cluster from the file, serialized and ready to be stored. */
-    record Draft(Cluster cluster, ClusterDocument document, Digest digest) {
+    record PendingCluster(Cluster cluster, ClusterDocument document, Digest digest) {
 
-        static Draft of(Cluster cluster) {
+        static PendingCluster of(Cluster cluster) {
             ClusterDocument document = ClusterDocument.of(cluster);
-            return new Draft(cluster, document, document.digest());
+            return new PendingCluster(cluster, document, document.digest());
         }
 
         ClusterName name() {
@@ -37,52 +37,52 @@ record FleetUpdate(String fleet, List<Draft> added, List<Draft> changed, List<Cl
      * The part of a stored cluster that the comparison needs. The digest is the raw column value, which may be
      * malformed.
      */
-    record Stored(ClusterName name, String fleet, String digest) {}
+    record StoredDigest(ClusterName name, String fleet, String digest) {}
 
     FleetUpdate {
         added = List.copyOf(added);
         changed = List.copyOf(changed);
-        gone = List.copyOf(gone);
+        missing = List.copyOf(missing);
     }
 
     /** Compares the stored and imported clusters by digest. Rejects a file that names a cluster of another fleet. */
-    static FleetUpdate between(List<Stored> stored, Fleet fleet) {
-        Map<ClusterName, Stored> left = new LinkedHashMap<>();
-        stored.forEach(cluster -> left.put(cluster.name(), cluster));
-        refuseOthersClusters(left, fleet);
-        List<Draft> added = new ArrayList<>();
-        List<Draft> changed = new ArrayList<>();
+    static FleetUpdate between(List<StoredDigest> stored, Fleet fleet) {
+        Map<ClusterName, StoredDigest> unmatched = new LinkedHashMap<>();
+        stored.forEach(cluster -> unmatched.put(cluster.name(), cluster));
+        rejectClustersOfOtherFleets(unmatched, fleet);
+        List<PendingCluster> added = new ArrayList<>();
+        List<PendingCluster> changed = new ArrayList<>();
         for (Cluster cluster : fleet.clusters()) {
-            Draft draft = Draft.of(cluster);
-            Stored before = left.remove(cluster.name());
-            if (before == null) {
+            PendingCluster draft = PendingCluster.of(cluster);
+            StoredDigest existing = unmatched.remove(cluster.name());
+            if (existing == null) {
                 added.add(draft);
-            } else if (!before.digest().equals(draft.digest().value())) {
+            } else if (!existing.digest().equals(draft.digest().value())) {
                 changed.add(draft);
             }
         }
-        List<ClusterName> gone = left.values().stream()
+        List<ClusterName> missing = unmatched.values().stream()
                 .filter(cluster -> cluster.fleet().equals(fleet.name()))
-                .map(Stored::name)
+                .map(StoredDigest::name)
                 .toList();
         int unchanged = fleet.clusters().size() - added.size() - changed.size();
-        return new FleetUpdate(fleet.name(), added, changed, gone, unchanged);
+        return new FleetUpdate(fleet.name(), added, changed, missing, unchanged);
     }
 
     /** Returns the number of clusters that the fleet has before the update. */
-    int before() {
-        return changed.size() + unchanged + gone.size();
+    int previousSize() {
+        return changed.size() + unchanged + missing.size();
     }
 
-    private static void refuseOthersClusters(Map<ClusterName, Stored> stored, Fleet fleet) {
+    private static void rejectClustersOfOtherFleets(Map<ClusterName, StoredDigest> stored, Fleet fleet) {
         List<Problem> problems = new ArrayList<>();
         for (int i = 0; i < fleet.clusters().size(); i++) {
             ClusterName name = fleet.clusters().get(i).name();
-            Stored known = stored.get(name);
-            if (known != null && !known.fleet().equals(fleet.name())) {
+            StoredDigest existing = stored.get(name);
+            if (existing != null && !existing.fleet().equals(fleet.name())) {
                 problems.add(Problem.at(
                         "/clusters/" + i + "/name",
-                        "Cluster '" + name + "' belongs to fleet '" + known.fleet()
+                        "Cluster '" + name + "' belongs to fleet '" + existing.fleet()
                                 + "': remove it there first, or give this one another name"));
             }
         }

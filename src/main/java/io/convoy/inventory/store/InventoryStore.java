@@ -26,87 +26,87 @@ import org.hibernate.jpa.HibernateHints;
 @ApplicationScoped
 public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>, UnreadableRowSource {
 
-    private static final String TEXTS = "select name, fleet, document, digest, importedAt from ClusterRow";
-    private static final String ALL = TEXTS + " order by name";
-    private static final String ONE = TEXTS + " where name = ?1";
-    private static final int ROWS_AT_ONCE = 500;
+    private static final String SELECT_COLUMNS = "select name, fleet, document, digest, importedAt from ClusterRow";
+    private static final String SELECT_ALL = SELECT_COLUMNS + " order by name";
+    private static final String SELECT_BY_NAME = SELECT_COLUMNS + " where name = ?1";
+    private static final int FETCH_SIZE = 500;
 
-    private final ParsedClusters parsed = new ParsedClusters();
-    private volatile Unread unread = new Unread(-1, List.of());
+    private final ParsedClusterCache parseCache = new ParsedClusterCache();
+    private volatile UnreadableCache unreadableCache = new UnreadableCache(-1, List.of());
 
     /** The unreadable clusters of one inventory version. They are cached because health probes ask for them often. */
-    private record Unread(long version, List<Unreadable> clusters) {}
+    private record UnreadableCache(long version, List<Unreadable> clusters) {}
 
-    private record ClusterText(String name, String fleet, String document, String digest, Instant importedAt) {}
+    private record RawCluster(String name, String fleet, String document, String digest, Instant importedAt) {}
 
     @Transactional
     public Optional<Cluster> find(ClusterName name) {
-        return stored(name).map(StoredCluster::cluster);
+        return findStored(name).map(StoredCluster::cluster);
     }
 
     @Transactional
-    public Optional<StoredCluster> stored(ClusterName name) {
-        return sifted(name).values().stream().findFirst();
+    public Optional<StoredCluster> findStored(ClusterName name) {
+        return readRow(name).values().stream().findFirst();
     }
 
     /** Returns the stored cluster, or throws a {@code Refusal} if it does not exist or cannot be read. */
     @Transactional
     public StoredCluster get(ClusterName name) {
-        PartialReadResult<StoredCluster> found = sifted(name);
-        found.unreadable().forEach(one -> {
-            throw Refusal.conflict("Cluster '" + name + "' is stored in a format that cannot be read (" + one.reason()
+        PartialReadResult<StoredCluster> result = readRow(name);
+        result.unreadable().forEach(row -> {
+            throw Refusal.conflict("Cluster '" + name + "' is stored in a format that cannot be read (" + row.reason()
                     + "): import it again");
         });
-        return found.values().stream().findFirst().orElseThrow(() -> unknown(name.value()));
+        return result.values().stream().findFirst().orElseThrow(() -> clusterNotFound(name.value()));
     }
 
     /** Returns the "not found" error for an unknown cluster. */
-    public static Refusal unknown(String name) {
+    public static Refusal clusterNotFound(String name) {
         return Refusal.notFound(
                 "There is no cluster '" + name + "': ./convoy get clusters lists those that were imported");
     }
 
     /** Returns all clusters, sorted by name. */
     @Transactional
-    public List<Cluster> all() {
-        return allStored().stream().map(StoredCluster::cluster).toList();
+    public List<Cluster> listClusters() {
+        return listAllStored().stream().map(StoredCluster::cluster).toList();
     }
 
     @Transactional
-    public List<StoredCluster> allStored() {
-        return sifted().values();
+    public List<StoredCluster> listAllStored() {
+        return readAllRows().values();
     }
 
     @Override
     @Transactional
     public List<Unreadable> findUnreadableRows() {
         long version = version();
-        Unread known = unread;
-        if (known.version() != version) {
-            known = new Unread(version, sifted().unreadable());
-            unread = known;
+        UnreadableCache cached = unreadableCache;
+        if (cached.version() != version) {
+            cached = new UnreadableCache(version, readAllRows().unreadable());
+            unreadableCache = cached;
         }
-        return known.clusters();
+        return cached.clusters();
     }
 
-    private PartialReadResult<StoredCluster> sifted() {
+    private PartialReadResult<StoredCluster> readAllRows() {
         // Select plain values instead of entities, because Hibernate would hold every entity's document until the
         // transaction ends.
-        return sifted(getEntityManager()
-                .createQuery(ALL, ClusterText.class)
-                .setHint(HibernateHints.HINT_FETCH_SIZE, ROWS_AT_ONCE)
+        return parseRows(getEntityManager()
+                .createQuery(SELECT_ALL, RawCluster.class)
+                .setHint(HibernateHints.HINT_FETCH_SIZE, FETCH_SIZE)
                 .getResultStream());
     }
 
-    private PartialReadResult<StoredCluster> sifted(ClusterName name) {
-        return sifted(getEntityManager()
-                .createQuery(ONE, ClusterText.class)
+    private PartialReadResult<StoredCluster> readRow(ClusterName name) {
+        return parseRows(getEntityManager()
+                .createQuery(SELECT_BY_NAME, RawCluster.class)
                 .setParameter(1, name.value())
                 .getResultStream());
     }
 
-    private PartialReadResult<StoredCluster> sifted(Stream<ClusterText> rows) {
-        return PartialReadResult.readRows("cluster", rows, ClusterText::name, this::stored);
+    private PartialReadResult<StoredCluster> parseRows(Stream<RawCluster> rows) {
+        return PartialReadResult.readRows("cluster", rows, RawCluster::name, this::toStoredCluster);
     }
 
     /** Returns a number that changes whenever a cluster is added, changed or removed. */
@@ -120,15 +120,15 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
 
     /** Returns the digest of every cluster's document, sorted by cluster name. */
     @Transactional
-    public Map<ClusterName, Digest> digests() {
+    public Map<ClusterName, Digest> listDigests() {
         Map<ClusterName, Digest> digests = new LinkedHashMap<>();
-        allStored().forEach(stored -> digests.put(stored.cluster().name(), stored.digest()));
+        listAllStored().forEach(stored -> digests.put(stored.cluster().name(), stored.digest()));
         return digests;
     }
 
-    private StoredCluster stored(ClusterText row) {
+    private StoredCluster toStoredCluster(RawCluster row) {
         Digest digest = new Digest(row.digest());
-        Cluster cluster = parsed.get(new ClusterName(row.name()), digest, new ClusterDocument(row.document()));
+        Cluster cluster = parseCache.getOrParse(new ClusterName(row.name()), digest, new ClusterDocument(row.document()));
         return new StoredCluster(cluster, row.fleet(), digest, row.importedAt());
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.YamlText;
+import io.convoy.inventory.file.YamlWriter;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
 import java.util.EnumSet;
@@ -12,55 +12,55 @@ import java.util.Set;
 /** Proposes a mapping file for a table with unrecognised columns, as a starting point for the operator. */
 final class MappingProposal {
 
-    private static final int ROWS_LOOKED_AT = 100;
+    private static final int SAMPLE_ROWS = 100;
 
     private MappingProposal() {}
 
     /** Returns the advice to append to the problem summary; an empty string if all columns are already recognised. */
-    static String of(TableLine header, List<TableRow> rows, SourceMapping mapping) {
+    static String propose(TableLine header, List<TableRow> rows, SourceMapping mapping) {
         Map<String, String> columns = new LinkedHashMap<>();
-        Set<Column> taken = EnumSet.noneOf(Column.class);
+        Set<Column> assignedColumns = EnumSet.noneOf(Column.class);
         header.cells()
-                .forEach(name -> Column.of(mapping.column(name).orElse(name)).ifPresent(taken::add));
+                .forEach(name -> Column.findByHeader(mapping.findColumnTarget(name).orElse(name)).ifPresent(assignedColumns::add));
         for (int i = 0; i < header.cells().size(); i++) {
             String name = header.cells().get(i);
             if (!name.isEmpty()
-                    && mapping.column(name).isEmpty()
-                    && Column.of(name).isEmpty()) {
-                columns.put(name, guess(name, i, rows, taken));
+                    && mapping.findColumnTarget(name).isEmpty()
+                    && Column.findByHeader(name).isEmpty()) {
+                columns.put(name, guessColumnTarget(name, i, rows, assignedColumns));
             } else if (!name.isEmpty()) {
-                mapping.column(name).ifPresent(known -> columns.put(name, known));
+                mapping.findColumnTarget(name).ifPresent(target -> columns.put(name, target));
             }
         }
-        return columns.isEmpty() ? "" : text(columns, missing(taken, mapping));
+        return columns.isEmpty() ? "" : formatProposal(columns, listMissingColumns(assignedColumns, mapping));
     }
 
-    private static String guess(String name, int index, List<TableRow> rows, Set<Column> taken) {
+    private static String guessColumnTarget(String name, int index, List<TableRow> rows, Set<Column> assignedColumns) {
         List<String> cells = rows.stream()
-                .limit(ROWS_LOOKED_AT)
+                .limit(SAMPLE_ROWS)
                 .map(row -> row.cells().get(index))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
-        return ColumnGuess.of(name, cells, taken)
+        return ColumnGuesser.guessColumn(name, cells, assignedColumns)
                 .map(column -> {
-                    taken.add(column);
+                    assignedColumns.add(column);
                     return column.header();
                 })
                 .orElse(SourceMapping.LABEL);
     }
 
-    private static List<String> missing(Set<Column> taken, SourceMapping mapping) {
-        boolean ofHosts = taken.contains(Column.HOST) || taken.contains(Column.ADDRESS);
+    private static List<String> listMissingColumns(Set<Column> assignedColumns, SourceMapping mapping) {
+        boolean hasHostRows = assignedColumns.contains(Column.HOST) || assignedColumns.contains(Column.ADDRESS);
         return Column.REQUIRED.stream()
                 .filter(column ->
-                        !taken.contains(column) && mapping.value(column).isEmpty())
-                .filter(column -> column != Column.NODES || !ofHosts)
-                .filter(column -> column != Column.DATACENTER || !taken.contains(Column.REGION))
+                        !assignedColumns.contains(column) && mapping.findDefault(column).isEmpty())
+                .filter(column -> column != Column.NODES || !hasHostRows)
+                .filter(column -> column != Column.DATACENTER || !assignedColumns.contains(Column.REGION))
                 .map(Column::header)
                 .toList();
     }
 
-    private static String text(Map<String, String> columns, List<String> missing) {
+    private static String formatProposal(Map<String, String> columns, List<String> missing) {
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put("apiVersion", "convoy/v1");
         tree.put("kind", "Mapping");
@@ -70,6 +70,6 @@ final class MappingProposal {
                 : "# values for every row that no column gives; to be completed: " + String.join(", ", missing)
                         + "\nvalues: {}\n";
         return ". A mapping explains unrecognised columns. This one is a proposal: correct it, save it, and import"
-                + " with it (--mapping FILE)\n\n" + YamlText.of(tree) + values;
+                + " with it (--mapping FILE)\n\n" + YamlWriter.write(tree) + values;
     }
 }

@@ -1,12 +1,12 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.Notes;
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.ImportNotes;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.Gathering;
-import io.convoy.inventory.gathering.Kinds;
+import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.ClusterKindDetector;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Optional;
@@ -17,73 +17,73 @@ import java.util.stream.Stream;
 final class RowReader {
 
     /** Matches a host name in the {@code nodes} column, where some tables list names instead of a count. */
-    private static final Pattern HOST = Pattern.compile("(?=.*[A-Za-z.])[\\w.-]{2,}");
+    private static final Pattern HOST_NAME = Pattern.compile("(?=.*[A-Za-z.])[\\w.-]{2,}");
 
     private final TableHeader header;
-    private final Amounts amounts;
-    private final CellText text;
-    private final Gathering gathering;
-    private final Problems problems;
-    private final Notes notes;
-    private Optional<FactRow> above = Optional.empty();
+    private final AmountParser amountParser;
+    private final CellCleaner cellCleaner;
+    private final FactCollector collector;
+    private final ProblemCollector problems;
+    private final ImportNotes notes;
+    private Optional<FactRow> previousRow = Optional.empty();
 
-    RowReader(TableHeader header, Amounts amounts, Problems problems, Gathering gathering) {
+    RowReader(TableHeader header, AmountParser amountParser, ProblemCollector problems, FactCollector collector) {
         this.header = header;
-        this.amounts = amounts;
-        this.text = new CellText(problems);
-        this.gathering = gathering;
+        this.amountParser = amountParser;
+        this.cellCleaner = new CellCleaner(problems);
+        this.collector = collector;
         this.problems = problems;
         this.notes = problems.notes();
     }
 
-    void read(TableRow row) {
-        FactRow facts = FactRow.ofTable(row.place());
+    void readRow(TableRow row) {
+        FactRow facts = FactRow.fromTable(row.place());
         header.columns().forEach((column, index) -> {
-            Place cell = row.cell(index, header.line().cells().get(index));
-            String said = text.read(column, cell, row.cells().get(index));
-            facts.with(column, cell, amounts.read(column, cell, said));
+            SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
+            String value = cellCleaner.readValue(column, cell, row.cells().get(index));
+            facts.with(column, cell, amountParser.normalizeCell(column, cell, value));
         });
-        String kind = facts.text(Column.KIND);
-        if (Totals.isOne(facts, row)) {
-            notes.left(row.place(), "this row is a total");
-        } else if (Kinds.isOtherSoftware(kind)) {
-            notes.left(row.place(), Quoted.of(kind) + " is neither Cassandra nor Kafka");
+        String kind = facts.getText(Column.KIND);
+        if (TotalRowDetector.isTotalRow(facts, row)) {
+            notes.addIgnored(row.place(), "this row is a total");
+        } else if (ClusterKindDetector.isOtherSoftware(kind)) {
+            notes.addIgnored(row.place(), Quoted.of(kind) + " is neither Cassandra nor Kafka");
         } else {
-            add(facts, row);
+            addRow(facts, row);
         }
     }
 
-    private void add(FactRow facts, TableRow row) {
-        if (isContinued(facts)) {
-            above.ifPresent(before -> goOn(before, facts, row.place()));
+    private void addRow(FactRow facts, TableRow row) {
+        if (continuesPreviousRow(facts)) {
+            previousRow.ifPresent(previous -> inheritFromPreviousRow(previous, facts, row.place()));
         }
         checkFormulas(row);
         if (!row.environment().isEmpty() && !header.columns().containsKey(Column.ENVIRONMENT)) {
-            gathering.guess(facts, Column.ENVIRONMENT, row.environment(), "inferred from the heading or the sheet's name");
+            collector.guessValue(facts, Column.ENVIRONMENT, row.environment(), "inferred from the heading or the sheet's name");
         }
-        completePlaces(facts, row.place());
+        fillDatacenterAndRack(facts, row.place());
         header.labels().forEach((label, index) -> {
-            Place cell = row.cell(index, header.line().cells().get(index));
-            facts.label(
-                    TableHeader.labelOf(label),
+            SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
+            facts.withLabel(
+                    TableHeader.stripLabelPrefix(label),
                     cell,
-                    text.read(cell, row.cells().get(index)));
+                    cellCleaner.readValue(cell, row.cells().get(index)));
         });
-        above = Optional.of(facts);
-        List<String> hosts = List.of(facts.text(Column.NODES).split("[,;\\s]+"));
+        previousRow = Optional.of(facts);
+        List<String> hosts = List.of(facts.getText(Column.NODES).split("[,;\\s]+"));
         if (hosts.size() > 1
-                && hosts.stream().allMatch(host -> HOST.matcher(host).matches())) {
-            hosts.forEach(host -> gathering.add(facts.ofHost(host)));
+                && hosts.stream().allMatch(host -> HOST_NAME.matcher(host).matches())) {
+            hosts.forEach(host -> collector.add(facts.copyForHost(host)));
         } else {
-            gathering.add(facts);
+            collector.add(facts);
         }
     }
 
     private void checkFormulas(TableRow row) {
         header.columns().values().stream()
-                .filter(index -> row.cells().get(index).equals(CellText.NO_RESULT))
+                .filter(index -> row.cells().get(index).equals(CellCleaner.UNEVALUATED_FORMULA))
                 .forEach(index -> problems.add(
-                        row.cell(index, header.line().cells().get(index)),
+                        row.locateCell(index, header.line().cells().get(index)),
                         "The result of this formula is not in the file: open it in a spreadsheet, and save it again"));
     }
 
@@ -91,29 +91,29 @@ final class RowReader {
      * Returns whether the row continues the previous cluster. With merged cells, only a cluster's first row names it.
      * In a table of hosts, a row without a cluster belongs to none.
      */
-    private boolean isContinued(FactRow facts) {
-        return !header.isOfHosts()
-                && !facts.text(Column.NODES).isEmpty()
+    private boolean continuesPreviousRow(FactRow facts) {
+        return !header.hasHostRows()
+                && !facts.getText(Column.NODES).isEmpty()
                 && Stream.of(Column.CLUSTER, Column.KIND, Column.VERSION)
-                        .allMatch(column -> facts.text(column).isEmpty());
+                        .allMatch(column -> facts.getText(column).isEmpty());
     }
 
-    private void goOn(FactRow before, FactRow facts, Place place) {
-        String cluster = before.text(Column.CLUSTER);
-        facts.with(Column.CLUSTER, cluster).with(Column.DATACENTER, before.text(Column.DATACENTER));
-        notes.guessed(place, "this row names no cluster: it continues " + Quoted.of(cluster));
+    private void inheritFromPreviousRow(FactRow previous, FactRow facts, SourceLocation place) {
+        String cluster = previous.getText(Column.CLUSTER);
+        facts.with(Column.CLUSTER, cluster).with(Column.DATACENTER, previous.getText(Column.DATACENTER));
+        notes.addGuess(place, "this row names no cluster: it continues " + Quoted.of(cluster));
     }
 
     /** Supplies defaults for tables that have no datacenter column or no rack column. */
-    private void completePlaces(FactRow facts, Place place) {
+    private void fillDatacenterAndRack(FactRow facts, SourceLocation place) {
         if (!header.columns().containsKey(Column.DATACENTER)) {
-            facts.with(Column.DATACENTER, facts.text(Column.REGION));
-            notes.guessed(place, "no column 'datacenter': each is named after its region");
+            facts.with(Column.DATACENTER, facts.getText(Column.REGION));
+            notes.addGuess(place, "no column 'datacenter': each is named after its region");
         }
         if (!header.columns().containsKey(Column.RACK)
-                && gathering.mapping().value(Column.RACK).isEmpty()) {
+                && collector.mapping().findDefault(Column.RACK).isEmpty()) {
             facts.with(Column.RACK, "unknown");
-            notes.question(place, "No column 'rack' says in which racks, or zones, the nodes are");
+            notes.addQuestion(place, "No column 'rack' says in which racks, or zones, the nodes are");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.inventory.table;
 
 import io.convoy.inventory.file.NearestWord;
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
 import io.convoy.inventory.model.Quoted;
@@ -21,56 +21,56 @@ import java.util.Optional;
 record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Integer> labels) {
 
     /** The header prefix that forces a column to be read as a label. */
-    private static final String LABEL = "label:";
+    private static final String LABEL_PREFIX = "label:";
 
-    static TableHeader read(TableLine line, SourceMapping mapping, Problems problems) {
+    static TableHeader read(TableLine line, SourceMapping mapping, ProblemCollector problems) {
         TableHeader header = new TableHeader(line, new EnumMap<>(Column.class), new LinkedHashMap<>());
         for (int i = 0; i < line.cells().size(); i++) {
-            header.read(i, mapping, problems);
+            header.readCell(i, mapping, problems);
         }
         return header;
     }
 
-    private void read(int index, SourceMapping mapping, Problems problems) {
+    private void readCell(int index, SourceMapping mapping, ProblemCollector problems) {
         String name = line.cells().get(index);
-        Optional<String> mapped = mapping.column(name);
-        if (name.isEmpty() || mapped.filter(SourceMapping.IGNORE::equals).isPresent()) {
+        Optional<String> mappedTarget = mapping.findColumnTarget(name);
+        if (name.isEmpty() || mappedTarget.filter(SourceMapping.IGNORE::equals).isPresent()) {
             return;
         }
-        Optional<Column> column = mapped.isPresent() ? mapped.flatMap(Column::of) : Column.of(name);
-        String label = mapped.isPresent() ? LABEL + name : name;
-        Integer earlier = column.isPresent()
+        Optional<Column> column = mappedTarget.isPresent() ? mappedTarget.flatMap(Column::findByHeader) : Column.findByHeader(name);
+        String label = mappedTarget.isPresent() ? LABEL_PREFIX + name : name;
+        Integer duplicateIndex = column.isPresent()
                 ? columns.putIfAbsent(column.get(), index)
                 : labels.putIfAbsent(label.replaceAll("\\s+", " "), index);
-        if (earlier != null) {
-            problems.add(place(index, problems), "Column " + Quoted.of(name) + " comes twice: keep one of them");
+        if (duplicateIndex != null) {
+            problems.add(locateCell(index, problems), "Column " + Quoted.of(name) + " comes twice: keep one of them");
         }
     }
 
     /** Reports required columns that are missing, and labels that look like misspelled columns. */
-    void check(SourceMapping mapping, Problems problems) {
+    void checkColumns(SourceMapping mapping, ProblemCollector problems) {
         Column.REQUIRED.stream()
                 .filter(column -> !columns.containsKey(column))
-                .filter(column -> mapping.value(column).isEmpty())
-                .filter(column -> column != Column.NODES || !isOfHosts())
+                .filter(column -> mapping.findDefault(column).isEmpty())
+                .filter(column -> column != Column.NODES || !hasHostRows())
                 .filter(column -> column != Column.DATACENTER || !columns.containsKey(Column.REGION))
                 .forEach(column -> reportMissing(column, problems));
         mapping.columns().keySet().stream()
-                .filter(known -> line.cells().stream().noneMatch(known::equalsIgnoreCase))
-                .forEach(known -> reportUnmapped(known, mapping, problems));
-        labels.keySet().forEach(label -> Column.meantBy(label, columns.keySet()).ifPresent(column -> {
+                .filter(mappedHeader -> line.cells().stream().noneMatch(mappedHeader::equalsIgnoreCase))
+                .forEach(mappedHeader -> reportUnmapped(mappedHeader, mapping, problems));
+        labels.keySet().forEach(label -> Column.findIntendedColumn(label, columns.keySet()).ifPresent(column -> {
             if (column != Column.ENVIRONMENT && column.hasSynonym(label)) {
                 noteLabel(label, column, problems);
             } else {
-                reportSlip(label, column, problems);
+                reportLikelyTypo(label, column, problems);
             }
         }));
     }
 
-    private void noteLabel(String label, Column similar, Problems problems) {
+    private void noteLabel(String label, Column similar, ProblemCollector problems) {
         problems.notes()
-                .guessed(
-                        place(labels.getOrDefault(label, 0), problems),
+                .addGuess(
+                        locateCell(labels.getOrDefault(label, 0), problems),
                         "column " + Quoted.of(label) + " was read as a label; if it is the " + similar.header()
                                 + ", call it '" + similar.header() + "'");
     }
@@ -79,47 +79,47 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
      * Reports a mapped header that the table lacks, but only if the table has a very similar one. Otherwise the entry
      * may be meant for another table.
      */
-    private void reportUnmapped(String known, SourceMapping mapping, Problems problems) {
-        List<String> others = line.cells().stream()
-                .filter(cell -> !cell.isEmpty() && mapping.column(cell).isEmpty())
+    private void reportUnmapped(String mappedHeader, SourceMapping mapping, ProblemCollector problems) {
+        List<String> unmappedHeaders = line.cells().stream()
+                .filter(cell -> !cell.isEmpty() && mapping.findColumnTarget(cell).isEmpty())
                 .toList();
-        NearestWord.to(known, others)
-                .filter(near -> NearestWord.distance(near, known) <= 2)
-                .ifPresent(near -> problems.add(
-                        problems.root(line.number(), 1),
-                        "The mapping has a column " + Quoted.of(known) + " and the table has none: did you mean "
-                                + Quoted.of(near) + "?"));
+        NearestWord.find(mappedHeader, unmappedHeaders)
+                .filter(suggestion -> NearestWord.editDistance(suggestion, mappedHeader) <= 2)
+                .ifPresent(suggestion -> problems.add(
+                        problems.rootLocation(line.number(), 1),
+                        "The mapping has a column " + Quoted.of(mappedHeader) + " and the table has none: did you mean "
+                                + Quoted.of(suggestion) + "?"));
     }
 
-    boolean isOfHosts() {
+    boolean hasHostRows() {
         return columns.containsKey(Column.HOST) || columns.containsKey(Column.ADDRESS);
     }
 
-    private void reportMissing(Column column, Problems problems) {
+    private void reportMissing(Column column, ProblemCollector problems) {
         Optional<String> similar =
-                labels.keySet().stream().filter(column::isMeantBy).findFirst();
+                labels.keySet().stream().filter(column::resemblesHeader).findFirst();
         String advice = similar.map(label -> ": is it '" + label + "'?").orElse("");
-        problems.add(problems.root(line.number(), 1), "The header has no column '" + column.header() + "'" + advice);
+        problems.add(problems.rootLocation(line.number(), 1), "The header has no column '" + column.header() + "'" + advice);
     }
 
     /**
      * Reports a label that is probably a misspelled column. If the environment column went unnoticed, a staging cluster
      * would be treated as production.
      */
-    void reportSlip(String label, Column meant, Problems problems) {
-        if (!label.startsWith(LABEL)) {
+    void reportLikelyTypo(String label, Column intended, ProblemCollector problems) {
+        if (!label.startsWith(LABEL_PREFIX)) {
             problems.add(
-                    place(labels.getOrDefault(label, 0), problems),
-                    "Unknown column " + Quoted.of(label) + ": did you mean '" + meant.header()
-                            + "'? A label is written " + Quoted.of(LABEL + label));
+                    locateCell(labels.getOrDefault(label, 0), problems),
+                    "Unknown column " + Quoted.of(label) + ": did you mean '" + intended.header()
+                            + "'? A label is written " + Quoted.of(LABEL_PREFIX + label));
         }
     }
 
-    private Place place(int index, Problems problems) {
-        return problems.root(line.number(), index + 1);
+    private SourceLocation locateCell(int index, ProblemCollector problems) {
+        return problems.rootLocation(line.number(), index + 1);
     }
 
-    static String labelOf(String header) {
-        return header.startsWith(LABEL) ? header.substring(LABEL.length()) : header;
+    static String stripLabelPrefix(String header) {
+        return header.startsWith(LABEL_PREFIX) ? header.substring(LABEL_PREFIX.length()) : header;
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
 import java.util.ArrayList;
@@ -16,63 +16,63 @@ import java.util.List;
  */
 record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> body) {
 
-    private static final int LINES_LOOKED_AT = 40;
-    private static final int MOST_COLUMNS = 1000;
+    private static final int SAMPLE_LINES = 40;
+    private static final int MAX_COLUMNS = 1000;
 
     /** The number of recognised column names that make a line a header. A single one may occur in any title. */
-    private static final int FEWEST_KNOWN = 2;
+    private static final int MIN_KNOWN_COLUMNS = 2;
 
-    static TableLayout of(List<TableLine> lines, SourceMapping mapping, Problems problems) {
-        int header = headerOf(lines, mapping);
-        if (lines.get(header).filled() > MOST_COLUMNS) {
-            throw problems.refusal(
-                    problems.root(lines.get(header).number(), 1),
-                    "This table has more than " + MOST_COLUMNS + " columns");
+    static TableLayout detect(List<TableLine> lines, SourceMapping mapping, ProblemCollector problems) {
+        int headerIndex = findHeaderIndex(lines, mapping);
+        if (lines.get(headerIndex).countFilledCells() > MAX_COLUMNS) {
+            throw problems.addAndReject(
+                    problems.rootLocation(lines.get(headerIndex).number(), 1),
+                    "This table has more than " + MAX_COLUMNS + " columns");
         }
-        List<TableLine> above = lines.subList(0, header).stream()
+        List<TableLine> titleLines = lines.subList(0, headerIndex).stream()
                 .filter(line -> !line.isBlank())
                 .toList();
-        TableLine whole = lines.get(header);
-        if (!above.isEmpty() && isGroups(above.get(above.size() - 1), whole)) {
-            whole = joined(above.get(above.size() - 1), whole);
-            above = above.subList(0, above.size() - 1);
+        TableLine headerLine = lines.get(headerIndex);
+        if (!titleLines.isEmpty() && isGroupHeader(titleLines.get(titleLines.size() - 1), headerLine)) {
+            headerLine = mergeHeaderLines(titleLines.get(titleLines.size() - 1), headerLine);
+            titleLines = titleLines.subList(0, titleLines.size() - 1);
         }
-        above.forEach(
-                line -> problems.notes().left(problems.root(line.number(), 1), "this row stands above the header"));
-        return new TableLayout(whole, above, lines.subList(header + 1, lines.size()));
+        titleLines.forEach(
+                line -> problems.notes().addIgnored(problems.rootLocation(line.number(), 1), "this row stands above the header"));
+        return new TableLayout(headerLine, titleLines, lines.subList(headerIndex + 1, lines.size()));
     }
 
-    private static int headerOf(List<TableLine> lines, SourceMapping mapping) {
-        int best = -1;
-        long most = FEWEST_KNOWN - 1L;
-        for (int i = 0; i < Math.min(lines.size(), LINES_LOOKED_AT); i++) {
-            long known = known(lines.get(i), mapping);
-            best = known > most ? i : best;
-            most = Math.max(most, known);
+    private static int findHeaderIndex(List<TableLine> lines, SourceMapping mapping) {
+        int bestIndex = -1;
+        long maxKnown = MIN_KNOWN_COLUMNS - 1L;
+        for (int i = 0; i < Math.min(lines.size(), SAMPLE_LINES); i++) {
+            long knownCount = countKnownColumns(lines.get(i), mapping);
+            bestIndex = knownCount > maxKnown ? i : bestIndex;
+            maxKnown = Math.max(maxKnown, knownCount);
         }
-        return best < 0 ? firstWithCells(lines) : best;
+        return bestIndex < 0 ? findFirstMultiCellLine(lines) : bestIndex;
     }
 
-    private static long known(TableLine line, SourceMapping mapping) {
+    private static long countKnownColumns(TableLine line, SourceMapping mapping) {
         return line.cells().stream()
-                .limit(MOST_COLUMNS)
+                .limit(MAX_COLUMNS)
                 .filter(cell ->
-                        Column.of(cell).isPresent() || mapping.column(cell).isPresent())
+                        Column.findByHeader(cell).isPresent() || mapping.findColumnTarget(cell).isPresent())
                 .count();
     }
 
     /** Returns whether any line has enough recognised column names to be a header. */
-    static boolean isKnown(List<TableLine> lines, SourceMapping mapping) {
-        return lines.stream().limit(LINES_LOOKED_AT).anyMatch(line -> known(line, mapping) >= FEWEST_KNOWN);
+    static boolean hasKnownHeader(List<TableLine> lines, SourceMapping mapping) {
+        return lines.stream().limit(SAMPLE_LINES).anyMatch(line -> countKnownColumns(line, mapping) >= MIN_KNOWN_COLUMNS);
     }
 
     /**
      * Returns the index of the first line with more than one cell. It serves as the header if no line has recognised
      * column names.
      */
-    private static int firstWithCells(List<TableLine> lines) {
-        for (int i = 0; i < Math.min(lines.size(), LINES_LOOKED_AT); i++) {
-            if (lines.get(i).filled() > 1) {
+    private static int findFirstMultiCellLine(List<TableLine> lines) {
+        for (int i = 0; i < Math.min(lines.size(), SAMPLE_LINES); i++) {
+            if (lines.get(i).countFilledCells() > 1) {
                 return i;
             }
         }
@@ -83,17 +83,17 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
      * Returns whether the line above fills empty cells of the header, which is how vertically merged header cells are
      * exported.
      */
-    private static boolean isGroups(TableLine above, TableLine header) {
-        boolean adjacent = above.number() + 1 == header.number() && above.filled() > 1;
-        return adjacent && joined(above, header).filled() > header.filled();
+    private static boolean isGroupHeader(TableLine lineAbove, TableLine header) {
+        boolean adjacent = lineAbove.number() + 1 == header.number() && lineAbove.countFilledCells() > 1;
+        return adjacent && mergeHeaderLines(lineAbove, header).countFilledCells() > header.countFilledCells();
     }
 
-    private static TableLine joined(TableLine above, TableLine header) {
+    private static TableLine mergeHeaderLines(TableLine lineAbove, TableLine header) {
         List<String> cells = new ArrayList<>();
         for (int i = 0; i < header.cells().size(); i++) {
-            String own = header.cells().get(i);
-            String upper = i < above.cells().size() ? above.cells().get(i) : "";
-            cells.add(own.isEmpty() ? upper : own);
+            String headerCell = header.cells().get(i);
+            String cellAbove = i < lineAbove.cells().size() ? lineAbove.cells().get(i) : "";
+            cells.add(headerCell.isEmpty() ? cellAbove : headerCell);
         }
         return new TableLine(header.number(), cells);
     }

@@ -9,21 +9,21 @@ import java.util.regex.Pattern;
 record TableLine(int number, List<String> cells) {
 
     /** Matches an empty cell, or a horizontal rule as drawn by database consoles and Markdown. */
-    private static final Pattern RULE = Pattern.compile("[+:|=-]{3,}|");
+    private static final Pattern HORIZONTAL_RULE = Pattern.compile("[+:|=-]{3,}|");
 
     private static final Pattern COMMENT = Pattern.compile("(?s)(?!#N/A|#[A-Z0-9/]+[!?])(#\\s*\\p{L}|#\\s|//|;).*");
 
     TableLine {
-        cells = cells.stream().map(CellText::plain).toList();
+        cells = cells.stream().map(CellCleaner::stripArtifacts).toList();
     }
 
-    long filled() {
+    long countFilledCells() {
         return cells.stream().filter(cell -> !cell.isEmpty()).count();
     }
 
     /** Returns whether the line is empty or only a horizontal rule. */
     boolean isBlank() {
-        return cells.stream().allMatch(cell -> RULE.matcher(cell).matches());
+        return cells.stream().allMatch(cell -> HORIZONTAL_RULE.matcher(cell).matches());
     }
 
     /** Returns whether the line is commented out. */
@@ -36,20 +36,20 @@ record TableLine(int number, List<String> cells) {
      * Returns the text of the only filled cell, such as a heading or an export note; an empty string unless exactly one
      * cell is filled.
      */
-    String alone() {
-        return filled() == 1 ? String.join("", cells) : "";
+    String soleCellText() {
+        return countFilledCells() == 1 ? String.join("", cells) : "";
     }
 
     /**
      * Returns a copy that is padded with empty cells, or trimmed of trailing empty cells, to the given number of
      * columns.
      */
-    TableLine fitted(int columns) {
-        List<String> fitted = new ArrayList<>(cells);
-        while (fitted.size() > columns && fitted.get(fitted.size() - 1).isEmpty()) {
-            fitted.remove(fitted.size() - 1);
+    TableLine fitToWidth(int columnCount) {
+        List<String> fittedCells = new ArrayList<>(cells);
+        while (fittedCells.size() > columnCount && fittedCells.get(fittedCells.size() - 1).isEmpty()) {
+            fittedCells.remove(fittedCells.size() - 1);
         }
-        fitted.addAll(Collections.nCopies(Math.max(0, columns - fitted.size()), ""));
-        return new TableLine(number, fitted);
+        fittedCells.addAll(Collections.nCopies(Math.max(0, columnCount - fittedCells.size()), ""));
+        return new TableLine(number, fittedCells);
     }
 }

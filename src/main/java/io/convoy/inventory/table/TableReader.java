@@ -1,10 +1,10 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.EnvironmentWords;
-import io.convoy.inventory.gathering.Gathering;
+import io.convoy.inventory.gathering.EnvironmentNames;
+import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.SourceMapping;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
@@ -14,29 +14,29 @@ import java.util.stream.IntStream;
 /** Reads tables that have one row for each group of identical nodes, or for each host. */
 public final class TableReader {
 
-    private final Gathering gathering;
-    private final Problems problems;
+    private final FactCollector collector;
+    private final ProblemCollector problems;
     private final SourceMapping mapping;
 
-    private TableReader(Gathering gathering) {
-        this.gathering = gathering;
-        this.problems = gathering.problems();
-        this.mapping = gathering.mapping();
+    private TableReader(FactCollector collector) {
+        this.collector = collector;
+        this.problems = collector.problems();
+        this.mapping = collector.mapping();
     }
 
     /** Reads a CSV text with any supported separator. */
-    public static void csv(String text, Gathering gathering) {
-        new TableReader(gathering).read(CsvText.read(text, gathering.problems()));
+    public static void readCsv(String text, FactCollector collector) {
+        new TableReader(collector).readTable(CsvTableParser.read(text, collector.problems()));
     }
 
     /** Returns whether a line near the start of the text has at least two recognised column names. */
-    public static boolean knows(String text) {
-        return CsvText.hasKnownColumns(text);
+    public static boolean hasKnownColumns(String text) {
+        return CsvTableParser.hasKnownColumns(text);
     }
 
     /** Returns whether most lines split into the same number of cells, regardless of their content. */
-    public static boolean looksLikeOne(String text) {
-        return CsvText.isSeparated(text);
+    public static boolean looksLikeTable(String text) {
+        return CsvTableParser.hasConsistentSeparator(text);
     }
 
     /** Returns whether the file is a ZIP archive that contains an XLSX workbook. */
@@ -45,75 +45,75 @@ public final class TableReader {
     }
 
     /** Reads those sheets of an XLSX workbook that describe clusters. */
-    public static void workbook(byte[] file, Gathering gathering) {
-        Problems problems = gathering.problems();
-        String name = problems.root(1, 1).file();
+    public static void readWorkbook(byte[] file, FactCollector collector) {
+        ProblemCollector problems = collector.problems();
+        String fileName = problems.rootLocation(1, 1).fileName();
         List<Table> sheets = Workbook.read(file, problems).stream()
-                .filter(sheet -> sheet.lines().stream().anyMatch(line -> line.filled() > 1))
+                .filter(sheet -> sheet.lines().stream().anyMatch(line -> line.countFilledCells() > 1))
                 .toList();
         if (sheets.isEmpty()) {
-            throw problems.refusal(problems.root(1, 1), "No sheet of the workbook has a table");
+            throw problems.addAndReject(problems.rootLocation(1, 1), "No sheet of the workbook has a table");
         }
-        List<Table> known = sheets.stream()
-                .filter(sheet -> TableLayout.isKnown(sheet.lines(), gathering.mapping()))
+        List<Table> clusterSheets = sheets.stream()
+                .filter(sheet -> TableLayout.hasKnownHeader(sheet.lines(), collector.mapping()))
                 .toList();
-        for (Table sheet : known.isEmpty() ? sheets.subList(0, 1) : known) {
-            String part = sheets.size() == 1 ? "" : "sheet " + sheet.name();
-            problems.reading(name.isEmpty() || part.isEmpty() ? name + part : name + ", " + part);
-            new TableReader(gathering).read(sheet);
+        for (Table sheet : clusterSheets.isEmpty() ? sheets.subList(0, 1) : clusterSheets) {
+            String sheetLabel = sheets.size() == 1 ? "" : "sheet " + sheet.name();
+            problems.setCurrentFile(fileName.isEmpty() || sheetLabel.isEmpty() ? fileName + sheetLabel : fileName + ", " + sheetLabel);
+            new TableReader(collector).readTable(sheet);
         }
-        problems.reading(name);
+        problems.setCurrentFile(fileName);
         sheets.stream()
-                .filter(sheet -> !known.isEmpty() && !known.contains(sheet))
+                .filter(sheet -> !clusterSheets.isEmpty() && !clusterSheets.contains(sheet))
                 .forEach(sheet -> problems.notes()
-                        .left(problems.root(1, 1), "sheet '" + sheet.name() + "' has no columns of clusters"));
+                        .addIgnored(problems.rootLocation(1, 1), "sheet '" + sheet.name() + "' has no columns of clusters"));
     }
 
-    void read(Table table) {
-        TableLayout layout = TableLayout.of(table.lines(), mapping, problems);
+    void readTable(Table table) {
+        TableLayout layout = TableLayout.detect(table.lines(), mapping, problems);
         TableHeader header = TableHeader.read(layout.header(), mapping, problems);
-        List<TableRow> rows = rows(layout, table);
+        List<TableRow> rows = extractDataRows(layout, table);
         checkEmptyHeaders(layout.header(), rows);
-        header.check(mapping, problems);
+        header.checkColumns(mapping, problems);
         checkEnvironment(header, rows);
         if (problems.count() > 0) {
-            problems.advise(MappingProposal.of(layout.header(), rows, mapping));
-            throw problems.refusal();
+            problems.setAdvice(MappingProposal.propose(layout.header(), rows, mapping));
+            throw problems.toRefusal();
         }
         if (rows.isEmpty()) {
-            throw problems.refusal(
-                    problems.root(layout.header().number(), 1),
+            throw problems.addAndReject(
+                    problems.rootLocation(layout.header().number(), 1),
                     "There is a header and no row: no cluster is described");
         }
-        RowReader reader = new RowReader(header, Amounts.of(table, header, problems.notes()), problems, gathering);
-        rows.forEach(reader::read);
+        RowReader reader = new RowReader(header, AmountParser.of(table, header, problems.notes()), problems, collector);
+        rows.forEach(reader::readRow);
     }
 
-    private List<TableRow> rows(TableLayout layout, Table sheet) {
+    private List<TableRow> extractDataRows(TableLayout layout, Table sheet) {
         List<TableRow> rows = new ArrayList<>();
-        Place table = problems.root(1, 1);
-        int columns = layout.header().cells().size();
+        SourceLocation tablePlace = problems.rootLocation(1, 1);
+        int columnCount = layout.header().cells().size();
         String environment = layout.titles().stream()
-                .map(title -> environment(title.alone()))
-                .reduce(environment(sheet.name()), (before, title) -> title.isEmpty() ? before : title);
-        for (TableLine written : layout.body()) {
-            Place place = table.child(written.number(), 1, String.valueOf(rows.size()));
-            TableLine line = written.fitted(columns);
+                .map(title -> findEnvironment(title.soleCellText()))
+                .reduce(findEnvironment(sheet.name()), (previous, title) -> title.isEmpty() ? previous : title);
+        for (TableLine rawLine : layout.body()) {
+            SourceLocation place = tablePlace.child(rawLine.number(), 1, String.valueOf(rows.size()));
+            TableLine line = rawLine.fitToWidth(columnCount);
             if (line.isBlank()) {
                 continue;
             }
             if (line.cells().equals(layout.header().cells())) {
-                problems.notes().left(place, "this row repeats the header");
+                problems.notes().addIgnored(place, "this row repeats the header");
             } else if (line.isComment()) {
-                problems.notes().left(place, "this row is a comment");
-            } else if (!line.alone().isEmpty()) {
-                String heading = environment(line.alone());
+                problems.notes().addIgnored(place, "this row is a comment");
+            } else if (!line.soleCellText().isEmpty()) {
+                String heading = findEnvironment(line.soleCellText());
                 environment = heading.isEmpty() ? environment : heading;
-                leaveOut(line.alone(), heading, place);
-            } else if (line.cells().size() != columns) {
+                skipSingleCellRow(line.soleCellText(), heading, place);
+            } else if (line.cells().size() != columnCount) {
                 problems.add(
                         place,
-                        "This row has " + line.cells().size() + " cells and the header " + columns
+                        "This row has " + line.cells().size() + " cells and the header " + columnCount
                                 + ": put a cell that holds the separator in double quotes");
             } else {
                 rows.add(new TableRow(place, line.cells(), environment));
@@ -122,9 +122,9 @@ public final class TableReader {
         return rows;
     }
 
-    private static String environment(String heading) {
-        return EnvironmentWords.of(heading)
-                .or(() -> EnvironmentWords.in(heading))
+    private static String findEnvironment(String heading) {
+        return EnvironmentNames.findBySynonym(heading)
+                .or(() -> EnvironmentNames.findInName(heading))
                 .orElse("");
     }
 
@@ -132,13 +132,13 @@ public final class TableReader {
      * Skips a row with one filled cell if it looks like a note, a heading or a total. Any other single word may be an
      * incomplete cluster row and is reported.
      */
-    private void leaveOut(String alone, String environment, Place place) {
-        if (alone.contains(" ") || !environment.isEmpty() || Totals.says(alone)) {
-            problems.notes().left(place, "this row is a note");
+    private void skipSingleCellRow(String cellText, String environment, SourceLocation place) {
+        if (cellText.contains(" ") || !environment.isEmpty() || TotalRowDetector.isTotalLabel(cellText)) {
+            problems.notes().addIgnored(place, "this row is a note");
         } else {
             problems.add(
                     place,
-                    "Only one cell of this row is filled, with " + Quoted.of(alone)
+                    "Only one cell of this row is filled, with " + Quoted.of(cellText)
                             + ": complete the row, or remove it");
         }
     }
@@ -150,16 +150,16 @@ public final class TableReader {
     private void checkEmptyHeaders(TableLine header, List<TableRow> rows) {
         IntStream.range(0, header.cells().size())
                 .filter(index -> header.cells().get(index).isEmpty())
-                .filter(index -> !countsRows(index, rows))
+                .filter(index -> !isRowNumberColumn(index, rows))
                 .forEach(index -> rows.stream()
                         .filter(row -> !row.cells().get(index).isEmpty())
                         .findFirst()
                         .ifPresent(row -> problems.add(
-                                row.cell(index, ""), "This cell stands in a column without a header: give it one")));
+                                row.locateCell(index, ""), "This cell stands in a column without a header: give it one")));
     }
 
     /** Returns whether the column only numbers the rows, from 0 as pandas does or from 1 as spreadsheets do. */
-    private static boolean countsRows(int index, List<TableRow> rows) {
+    private static boolean isRowNumberColumn(int index, List<TableRow> rows) {
         return rows.size() > 1
                 && IntStream.range(0, rows.size())
                         .allMatch(i -> rows.get(i).cells().get(index).equals(String.valueOf(i))
@@ -175,16 +175,16 @@ public final class TableReader {
             return;
         }
         header.labels().forEach((label, index) -> {
-            if (Column.ENVIRONMENT.isMeantBy(label)) {
+            if (Column.ENVIRONMENT.resemblesHeader(label)) {
                 return;
             }
-            List<String> said = rows.stream()
+            List<String> values = rows.stream()
                     .map(row -> row.cells().get(index))
                     .filter(cell -> !cell.isEmpty())
                     .toList();
-            if (!said.isEmpty()
-                    && said.stream().allMatch(cell -> EnvironmentWords.of(cell).isPresent())) {
-                header.reportSlip(label, Column.ENVIRONMENT, problems);
+            if (!values.isEmpty()
+                    && values.stream().allMatch(cell -> EnvironmentNames.findBySynonym(cell).isPresent())) {
+                header.reportLikelyTypo(label, Column.ENVIRONMENT, problems);
             }
         });
     }

@@ -1,6 +1,6 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.Place;
+import io.convoy.inventory.file.SourceLocation;
 import java.util.List;
 
 /**
@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param environment the environment named by a heading above the row; empty if there is none
  */
-record TableRow(Place place, List<String> cells, String environment) {
+record TableRow(SourceLocation place, List<String> cells, String environment) {
 
-    Place cell(int index, String header) {
+    SourceLocation locateCell(int index, String header) {
         return place.child(place.line(), index + 1, header);
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.ProblemCollector;
 import java.io.ByteArrayInputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -11,16 +11,16 @@ import javax.xml.stream.XMLStreamReader;
 final class XmlFile {
 
     /** Receives the elements and text of the file in document order. */
-    interface Reader {
+    interface ElementHandler {
 
-        void start(String element, XMLStreamReader attributes);
+        void onStartElement(String element, XMLStreamReader attributes);
 
-        default void end(String element) {}
+        default void onEndElement(String element) {}
 
-        default void text(String text) {}
+        default void onText(String text) {}
     }
 
-    private static final XMLInputFactory FACTORY = factory();
+    private static final XMLInputFactory FACTORY = createFactory();
 
     private final byte[] content;
 
@@ -28,7 +28,7 @@ final class XmlFile {
         this.content = content;
     }
 
-    private static XMLInputFactory factory() {
+    private static XMLInputFactory createFactory() {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -36,24 +36,24 @@ final class XmlFile {
         return factory;
     }
 
-    void tell(Reader listener, Problems problems) {
+    void parse(ElementHandler handler, ProblemCollector problems) {
         try {
             XMLStreamReader reader = FACTORY.createXMLStreamReader(new ByteArrayInputStream(content));
             while (reader.hasNext()) {
                 switch (reader.next()) {
-                    case XMLStreamConstants.START_ELEMENT -> listener.start(reader.getLocalName(), reader);
-                    case XMLStreamConstants.END_ELEMENT -> listener.end(reader.getLocalName());
+                    case XMLStreamConstants.START_ELEMENT -> handler.onStartElement(reader.getLocalName(), reader);
+                    case XMLStreamConstants.END_ELEMENT -> handler.onEndElement(reader.getLocalName());
                     case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE ->
-                        listener.text(reader.getText());
+                        handler.onText(reader.getText());
                     default -> {}
                 }
             }
         } catch (XMLStreamException e) {
-            throw problems.refusal(problems.root(1, 1), "The workbook is damaged: save it again, or as CSV");
+            throw problems.addAndReject(problems.rootLocation(1, 1), "The workbook is damaged: save it again, or as CSV");
         }
     }
 
-    static String attribute(XMLStreamReader reader, String name) {
+    static String getAttribute(XMLStreamReader reader, String name) {
         for (int i = 0; i < reader.getAttributeCount(); i++) {
             if (reader.getAttributeLocalName(i).equals(name)) {
                 return reader.getAttributeValue(i);

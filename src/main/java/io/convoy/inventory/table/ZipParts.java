@@ -1,6 +1,6 @@
 package io.convoy.inventory.table;
 
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.ProblemCollector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,64 +18,64 @@ import java.util.zip.ZipInputStream;
 record ZipParts(Map<String, byte[]> parts) {
 
     /** The limit for the unpacked size, which is enough for at least half a million filled cells. */
-    private static final int MOST_BYTES = 48 << 20;
+    private static final int MAX_UNPACKED_BYTES = 48 << 20;
 
-    private static final int MOST_PARTS = 2000;
-    private static final int LOOKED_AT = 1 << 16;
-    private static final int BUFFER = 1 << 14;
+    private static final int MAX_PARTS = 2000;
+    private static final int SAMPLE_BYTES = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 14;
 
     /** Recognises a workbook by the names of its first entries, which a ZIP archive stores uncompressed. */
     static boolean isWorkbook(byte[] file) {
-        String head = new String(file, 0, Math.min(file.length, LOOKED_AT), StandardCharsets.ISO_8859_1);
+        String head = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
         return head.startsWith("PK\u0003\u0004")
                 && Stream.of("[Content_Types].xml", "xl/", "_rels/.rels").anyMatch(head::contains);
     }
 
-    static ZipParts read(byte[] file, Problems problems) {
+    static ZipParts read(byte[] file, ProblemCollector problems) {
         Map<String, byte[]> parts = new HashMap<>();
-        long unpacked = 0;
-        int seen = 0;
+        long unpackedBytes = 0;
+        int entryCount = 0;
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(file))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 ByteArrayOutputStream content = new ByteArrayOutputStream();
-                OutputStream to = isRead(entry.getName()) ? content : OutputStream.nullOutputStream();
-                unpacked += copy(zip, to, MOST_BYTES - unpacked);
-                seen++;
-                if (unpacked >= MOST_BYTES || seen > MOST_PARTS) {
-                    throw problems.refusal(
-                            problems.root(1, 1),
-                            "The workbook holds more than " + (MOST_BYTES >> 20)
+                OutputStream out = isNeededPart(entry.getName()) ? content : OutputStream.nullOutputStream();
+                unpackedBytes += copyUpTo(zip, out, MAX_UNPACKED_BYTES - unpackedBytes);
+                entryCount++;
+                if (unpackedBytes >= MAX_UNPACKED_BYTES || entryCount > MAX_PARTS) {
+                    throw problems.addAndReject(
+                            problems.rootLocation(1, 1),
+                            "The workbook holds more than " + (MAX_UNPACKED_BYTES >> 20)
                                     + " MiB when it is unpacked: save the sheet of the clusters alone, or as CSV");
                 }
-                if (isRead(entry.getName())) {
-                    problems.take(content.size());
+                if (isNeededPart(entry.getName())) {
+                    problems.reserveMemory(content.size());
                     parts.put(entry.getName(), content.toByteArray());
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            throw problems.refusal(problems.root(1, 1), "The workbook is damaged: save it again, or as CSV");
+            throw problems.addAndReject(problems.rootLocation(1, 1), "The workbook is damaged: save it again, or as CSV");
         }
         return new ZipParts(parts);
     }
 
-    private static boolean isRead(String name) {
+    private static boolean isNeededPart(String name) {
         return name.startsWith("xl/")
                 && (name.endsWith(".xml") || name.endsWith(".rels"))
                 && !name.contains("theme")
                 && !name.contains("drawing");
     }
 
-    private static long copy(InputStream from, OutputStream to, long most) throws IOException {
-        byte[] buffer = new byte[BUFFER];
+    private static long copyUpTo(InputStream in, OutputStream out, long maxBytes) throws IOException {
+        byte[] buffer = new byte[BUFFER_SIZE];
         long copied = 0;
-        for (int count = from.read(buffer); count >= 0 && copied < most; count = from.read(buffer)) {
+        for (int count = in.read(buffer); count >= 0 && copied < maxBytes; count = in.read(buffer)) {
             copied += count;
-            to.write(buffer, 0, count);
+            out.write(buffer, 0, count);
         }
         return copied;
     }
 
-    Optional<XmlFile> part(String name) {
+    Optional<XmlFile> findPart(String name) {
         return Optional.ofNullable(parts.get(name)).map(XmlFile::new);
     }
 }

@@ -1,14 +1,14 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.base.Refusal;
-import io.convoy.inventory.file.Item.Scalar;
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.file.Problems;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.EnvironmentWords;
+import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.Gathering;
+import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,101 +27,101 @@ import java.util.Set;
 final class AnsibleHosts {
 
     /** Ansible's implicit group that contains every host. */
-    private static final String ALL = "all";
+    private static final String ALL_GROUP = "all";
 
-    private final Gathering gathering;
-    private final Problems problems;
+    private final FactCollector collector;
+    private final ProblemCollector problems;
     private final Map<String, AnsibleGroup> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
 
-    private record Host(Place place, Set<AnsibleGroup> groups, Map<Column, Scalar> variables) {}
+    private record Host(SourceLocation place, Set<AnsibleGroup> groups, Map<Column, Scalar> variables) {}
 
-    AnsibleHosts(Gathering gathering) {
-        this.gathering = gathering;
-        this.problems = gathering.problems();
+    AnsibleHosts(FactCollector collector) {
+        this.collector = collector;
+        this.problems = collector.problems();
     }
 
-    AnsibleGroup group(String name) {
+    AnsibleGroup getOrCreateGroup(String name) {
         return groups.computeIfAbsent(name, AnsibleGroup::new);
     }
 
     /** Adds the hosts that a pattern expands to, with their variables, to a group. */
-    void add(String pattern, AnsibleGroup group, Place place, Map<String, Scalar> variables) {
-        List<String> names = HostRange.of(pattern);
-        if (names.size() > HostRange.MOST || hosts.size() > 10 * HostRange.MOST) {
-            throw tooMany(place);
+    void addHosts(String pattern, AnsibleGroup group, SourceLocation place, Map<String, Scalar> variables) {
+        List<String> names = HostRange.expandPattern(pattern);
+        if (names.size() > HostRange.MAX_HOSTS || hosts.size() > 10 * HostRange.MAX_HOSTS) {
+            throw tooManyHosts(place);
         }
-        Map<Column, Scalar> known = new EnumMap<>(Column.class);
-        variables.forEach((name, value) -> AnsibleGroup.remember(name, value, known));
+        Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
+        variables.forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
         for (String name : names) {
             Host host =
                     hosts.computeIfAbsent(name, key -> new Host(place, new HashSet<>(), new EnumMap<>(Column.class)));
             host.groups().add(group);
-            known.forEach(host.variables()::putIfAbsent);
+            recognisedVariables.forEach(host.variables()::putIfAbsent);
         }
     }
 
-    private Refusal tooMany(Place place) {
-        return problems.refusal(place, "These are more hosts than one inventory has: correct the range");
+    private Refusal tooManyHosts(SourceLocation place) {
+        return problems.addAndReject(place, "These are more hosts than one inventory has: correct the range");
     }
 
-    void finish() {
-        hosts.forEach(this::add);
+    void addAllRows() {
+        hosts.forEach(this::addRow);
     }
 
-    private void add(String name, Host host) {
-        List<AnsibleGroup> nearest = new ArrayList<>(host.groups());
-        nearest.sort(Comparator.comparingInt(AnsibleGroup::depth).reversed().thenComparing(AnsibleGroup::name));
-        Map<Column, Scalar> facts = facts(name, host, nearest);
-        Optional<AnsibleGroup> ofNodes =
-                nearest.stream().filter(group -> group.kind().isPresent()).findFirst();
-        if (ofNodes.isEmpty() && !facts.containsKey(Column.KIND)) {
-            String named = nearest.isEmpty() ? ALL : nearest.get(0).name();
+    private void addRow(String name, Host host) {
+        List<AnsibleGroup> groupsDeepestFirst = new ArrayList<>(host.groups());
+        groupsDeepestFirst.sort(Comparator.comparingInt(AnsibleGroup::computeDepth).reversed().thenComparing(AnsibleGroup::name));
+        Map<Column, Scalar> facts = resolveVariables(name, host, groupsDeepestFirst);
+        Optional<AnsibleGroup> clusterGroup =
+                groupsDeepestFirst.stream().filter(group -> group.resolveKind().isPresent()).findFirst();
+        if (clusterGroup.isEmpty() && !facts.containsKey(Column.KIND)) {
+            String groupName = groupsDeepestFirst.isEmpty() ? ALL_GROUP : groupsDeepestFirst.get(0).name();
             problems.notes()
-                    .left(
+                    .addIgnored(
                             host.place(),
-                            "hosts of " + Quoted.of(named) + ": none of their groups is named after cassandra or kafka");
+                            "hosts of " + Quoted.of(groupName) + ": none of their groups is named after cassandra or kafka");
             return;
         }
-        FactRow row = FactRow.ofTool(host.place());
+        FactRow row = FactRow.fromTool(host.place());
         facts.forEach((column, value) -> row.with(column, value.place(), value.text()));
-        ofNodes.ifPresent(group -> row.with(Column.KIND, group.kind().orElse("")));
+        clusterGroup.ifPresent(group -> row.with(Column.KIND, group.resolveKind().orElse("")));
         row.with(Column.HOST, name.replaceFirst(":\\d+$", ""));
         if (name.matches("[0-9.]+")) {
             row.with(Column.ADDRESS, name);
         }
-        ofNodes.ifPresent(group -> guess(row, group, nearest));
-        Regions.copyFrom(row.text(Column.RACK), row);
-        gathering.add(row);
+        clusterGroup.ifPresent(group -> guessFromGroups(row, group, groupsDeepestFirst));
+        Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
+        collector.add(row);
     }
 
     /**
      * Merges the variables of the host, of its groups and of the group {@code all}, in that order of precedence. At
      * each level, separate variable files override the inventory file.
      */
-    private Map<Column, Scalar> facts(String name, Host host, List<AnsibleGroup> nearest) {
+    private Map<Column, Scalar> resolveVariables(String name, Host host, List<AnsibleGroup> groupsDeepestFirst) {
         Map<Column, Scalar> facts = new EnumMap<>(Column.class);
-        facts.putAll(gathering.remembered(name));
+        facts.putAll(collector.getVariables(name));
         host.variables().forEach(facts::putIfAbsent);
-        for (AnsibleGroup group : nearest) {
-            group.names().forEach(each -> gathering.remembered(each).forEach(facts::putIfAbsent));
-            group.inherited().forEach(facts::putIfAbsent);
+        for (AnsibleGroup group : groupsDeepestFirst) {
+            group.listOwnAndAncestorNames().forEach(groupName -> collector.getVariables(groupName).forEach(facts::putIfAbsent));
+            group.resolveVariables().forEach(facts::putIfAbsent);
         }
-        gathering.remembered(ALL).forEach(facts::putIfAbsent);
-        group(ALL).inherited().forEach(facts::putIfAbsent);
+        collector.getVariables(ALL_GROUP).forEach(facts::putIfAbsent);
+        getOrCreateGroup(ALL_GROUP).resolveVariables().forEach(facts::putIfAbsent);
         return facts;
     }
 
-    private void guess(FactRow row, AnsibleGroup group, List<AnsibleGroup> all) {
-        gathering.guess(row, Column.CLUSTER, group.cluster(), "inferred from a host group's name");
-        gathering.guess(row, Column.DATACENTER, group.datacenter(), "inferred from a host group's name");
-        List<String> environments = all.stream()
-                .flatMap(each -> each.names().stream())
-                .flatMap(each -> EnvironmentWords.of(each).or(() -> EnvironmentWords.in(each)).stream())
+    private void guessFromGroups(FactRow row, AnsibleGroup group, List<AnsibleGroup> hostGroups) {
+        collector.guessValue(row, Column.CLUSTER, group.guessClusterName(), "inferred from a host group's name");
+        collector.guessValue(row, Column.DATACENTER, group.guessDatacenterName(), "inferred from a host group's name");
+        List<String> environments = hostGroups.stream()
+                .flatMap(entry -> entry.listOwnAndAncestorNames().stream())
+                .flatMap(entry -> EnvironmentNames.findBySynonym(entry).or(() -> EnvironmentNames.findInName(entry)).stream())
                 .distinct()
                 .toList();
         if (environments.size() == 1) {
-            gathering.guess(row, Column.ENVIRONMENT, environments.get(0), "inferred from a host group's name");
+            collector.guessValue(row, Column.ENVIRONMENT, environments.get(0), "inferred from a host group's name");
         }
     }
 }

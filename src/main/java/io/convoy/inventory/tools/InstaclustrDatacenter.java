@@ -1,12 +1,12 @@
 package io.convoy.inventory.tools;
 
-import io.convoy.inventory.file.Place;
-import io.convoy.inventory.foreign.Part;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.RackSpread;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.Gathering;
+import io.convoy.inventory.gathering.FactCollector;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -20,71 +20,71 @@ import java.util.stream.Stream;
  * @param cluster the enclosing cluster; the first API version and the first Terraform resources describe the only
  *     datacenter directly in it
  */
-record InstaclustrDatacenter(Part written, Part running, Part cluster) {
+record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNode cluster) {
 
-    private static final String[] SIZE = {"nodeSize", "node_size", "size"};
-    private static final String[] COPIES = {
+    private static final String[] NODE_SIZE_KEYS = {"nodeSize", "node_size", "size"};
+    private static final String[] REPLICATION_KEYS = {
         "replicationFactor",
         "replication_factor",
         "racksNumber",
         "defaultReplicationFactor",
         "default_replication_factor"
     };
-    private static final String[] ADDRESS = {"privateAddress", "private_address"};
+    private static final String[] ADDRESS_KEYS = {"privateAddress", "private_address"};
 
-    void addTo(Gathering gathering, Consumer<FactRow> ofCluster) {
-        Consumer<FactRow> common = row -> {
-            ofCluster.accept(row);
-            describe(row);
+    void addRows(FactCollector collector, Consumer<FactRow> fillClusterColumns) {
+        Consumer<FactRow> fillCommonColumns = row -> {
+            fillClusterColumns.accept(row);
+            fillDatacenterColumns(row);
         };
-        List<Part> nodes = running.at("nodes").all().stream()
-                .filter(node -> node.has(ADDRESS))
+        List<DocumentNode> nodes = status.get("nodes").elements().stream()
+                .filter(node -> node.has(ADDRESS_KEYS))
                 .toList();
-        for (Part node : nodes) {
-            FactRow row = FactRow.ofTool(node.place())
-                    .with(Column.ADDRESS, node.at(ADDRESS).text())
-                    .with(Column.RACK, node.at("rack").text())
-                    .with(Column.NODE_SIZE, node.at(SIZE).text());
-            common.accept(row);
-            gathering.add(row);
+        for (DocumentNode node : nodes) {
+            FactRow row = FactRow.fromTool(node.place())
+                    .with(Column.ADDRESS, node.get(ADDRESS_KEYS).text())
+                    .with(Column.RACK, node.get("rack").text())
+                    .with(Column.NODE_SIZE, node.get(NODE_SIZE_KEYS).text());
+            fillCommonColumns.accept(row);
+            collector.add(row);
         }
         if (nodes.isEmpty()) {
-            spread(gathering, common);
+            addRowsFromNodeCount(collector, fillCommonColumns);
         }
     }
 
-    private void describe(FactRow row) {
-        Part provider = written.at("cloudProvider", "cloud_provider", "provider", "cluster_provider");
+    private void fillDatacenterColumns(FactRow row) {
+        DocumentNode provider = spec.get("cloudProvider", "cloud_provider", "provider", "cluster_provider");
         String name =
-                written.equals(cluster) ? "" : written.at("name", "cdcName").text();
+                spec.equals(cluster) ? "" : spec.get("name", "cdcName").text();
         // The older formats name a datacenter after its region, or give the region in place of the datacenter.
-        String region = written.at("region", "data_centre").text();
+        String region = spec.get("region", "data_centre").text();
         row.with(
                         Column.PROVIDER,
-                        Regions.provider(provider.text() + provider.at("name").text()))
-                .with(Column.REGION, Regions.region(region.isEmpty() ? name : region))
+                        Regions.normalizeProvider(provider.text() + provider.get("name").text()))
+                .with(Column.REGION, Regions.normalizeRegion(region.isEmpty() ? name : region))
                 .with(Column.DATACENTER, name.replace(' ', '_'))
-                .with(Column.NODE_SIZE, written.at(SIZE).text());
+                .with(Column.NODE_SIZE, spec.get(NODE_SIZE_KEYS).text());
     }
 
-    private void spread(Gathering gathering, Consumer<FactRow> common) {
-        Part allocation = written.at("rack_allocation");
-        int racks = written.has("rack_allocation")
-                ? allocation.at("number_of_racks").number()
-                : Stream.of(written, cluster)
-                        .mapToInt(part -> part.at(COPIES).number())
-                        .filter(copies -> copies > 0)
+    private void addRowsFromNodeCount(FactCollector collector, Consumer<FactRow> fillCommonColumns) {
+        DocumentNode allocation = spec.get("rack_allocation");
+        int racks = spec.has("rack_allocation")
+                ? allocation.get("number_of_racks").intValue()
+                : Stream.of(spec, cluster)
+                        .mapToInt(node -> node.get(REPLICATION_KEYS).intValue())
+                        .filter(replicationFactor -> replicationFactor > 0)
                         .findFirst()
                         .orElse(1);
-        int nodes = written.has("rack_allocation")
-                ? racks * allocation.at("nodes_per_rack").number()
-                : written.at("numberOfNodes", "number_of_nodes", "nodesNumber", "nodeCount")
-                        .number();
-        Place place = written.place();
-        RackSpread.over(nodes, racks).addTo(gathering, place, common);
-        gathering
+        int nodes = spec.has("rack_allocation")
+                ? racks * allocation.get("nodes_per_rack").intValue()
+                : spec.get("numberOfNodes", "number_of_nodes", "nodesNumber", "nodeCount")
+                        .intValue();
+        SourceLocation place = spec.place();
+        RackSpread.overUnnamedRacks(nodes, racks).addRows(collector, place, fillCommonColumns);
+        collector
                 .problems()
                 .notes()
-                .guessed(place, "the nodes are spread over as many racks as there are copies of the data");
+                .addGuess(place, "the nodes are spread over as many racks as there are copies of the data");
     }
 }

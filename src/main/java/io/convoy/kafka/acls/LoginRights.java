@@ -1,7 +1,7 @@
 package io.convoy.kafka.acls;
 
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.kafka.model.Objection;
 import io.convoy.plan.model.Finding;
@@ -51,12 +51,12 @@ public record LoginRights(
                         findings.add(lack(operation, "the cluster", "to reassign partitions and configure brokers")));
         checkTopics(AclOperation.READ, InternalTopics::isNone, "to list their producers")
                 .ifPresent(findings::add);
-        if (cluster.target().flatMap(Target::throttle).isPresent()) {
+        if (cluster.target().flatMap(MigrationTarget::throttle).isPresent()) {
             checkTopics(AclOperation.ALTER_CONFIGS, topic -> true, "to throttle their copies")
                     .ifPresent(findings::add);
         }
         cluster.target()
-                .flatMap(Target::canaryTopic)
+                .flatMap(MigrationTarget::canaryTopic)
                 .flatMap(canary -> checkTopics(AclOperation.WRITE, canary::equals, "for the canary"))
                 .ifPresent(findings::add);
         return findings;

@@ -1,6 +1,6 @@
 package io.convoy.kafka.brokers;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.inventory.model.Node;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
@@ -46,8 +46,8 @@ record BrokerDiagnosis(KafkaView view) {
                 ? Optional.empty()
                 : Optional.of(new Operation("reassignment", OptionalDouble.empty(), OptionalLong.empty()));
         String reason = adding + removing > 0
-                ? "Copies " + adding + " and drops " + Counted.of(removing, "replica")
-                : lagging > 0 ? Counted.of(lagging, "replica is", "replicas are") + " not in sync" : "";
+                ? "Copies " + adding + " and drops " + Plurals.format(removing, "replica")
+                : lagging > 0 ? Plurals.format(lagging, "replica is", "replicas are") + " not in sync" : "";
         return observed(node, datacenter, new Seen(lifecycle, operation, reason));
     }
 

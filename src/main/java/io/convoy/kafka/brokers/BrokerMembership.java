@@ -3,7 +3,7 @@ package io.convoy.kafka.brokers;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
@@ -116,7 +116,7 @@ public final class BrokerMembership implements Membership {
 
     private static boolean goesOn(Cluster cluster, RetireNodes step) {
         return step.nodes().stream().anyMatch(node -> node.number().isPresent())
-                || cluster.target().map(Target::strategy).equals(Optional.of(SharedClusterPlan.STRATEGY));
+                || cluster.target().map(MigrationTarget::strategy).equals(Optional.of(SharedClusterPlan.STRATEGY));
     }
 
     /**

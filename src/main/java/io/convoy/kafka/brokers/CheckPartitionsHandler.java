@@ -3,7 +3,7 @@ package io.convoy.kafka.brokers;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.acls.AclReader;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
@@ -49,7 +49,7 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
         return objections.isEmpty()
                 ? Outcome.done(view.partitions().size() + " partitions have a leader and enough in-sync replicas, and"
                         + " none is being reassigned, on "
-                        + Counted.of(view.brokers().size(), "broker"))
+                        + Plurals.format(view.brokers().size(), "broker"))
                 : new Outcome.Blocked(Objection.sentence(objections), LATER);
     }
 }

@@ -2,9 +2,9 @@ package io.convoy.kafka.brokers;
 
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Kind;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.MovingNodes;
@@ -34,13 +34,13 @@ final class KafkaStatusProbe implements StatusProbe {
 
     @Override
     public boolean probes(Cluster cluster) {
-        return cluster.kind() == Kind.KAFKA;
+        return cluster.kind() == ClusterKind.KAFKA;
     }
 
     @Override
     public List<ObservedNode> probe(Cluster cluster) {
         boolean isOneCluster = cluster.target()
-                .map(Target::strategy)
+                .map(MigrationTarget::strategy)
                 .map(SharedClusterPlan.STRATEGY::equals)
                 .orElse(true);
         if (isOneCluster) {

@@ -3,7 +3,7 @@ package io.convoy.kafka.brokers;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.LiveCluster;
 import io.convoy.kafka.model.BrokerId;
@@ -42,7 +42,7 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
     private static Outcome forget(LeaveBrokers step, LiveCluster live) {
         step.brokers().forEach(broker -> live.unregister(new BrokerId(broker.id())));
         return Outcome.done("The cluster has unregistered the "
-                + Counted.of(step.brokers().size(), "broker") + " of " + step.datacenter());
+                + Plurals.format(step.brokers().size(), "broker") + " of " + step.datacenter());
     }
 
     /**
@@ -60,7 +60,7 @@ public class LeaveBrokersHandler implements StatelessHandler<LeaveBrokers> {
         long left = replicas.getOrDefault(new BrokerId(broker.id()), 0L);
         if (left > 0) {
             return Optional.of(
-                    Outcome.giveUp(name + " still has " + Counted.of(left, "replica") + ": move them away first"));
+                    Outcome.giveUp(name + " still has " + Plurals.format(left, "replica") + ": move them away first"));
         }
         return alive.broker(broker.id()).map(seen -> Outcome.waiting(name + " is still up", SOON));
     }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.client;
 
 import io.convoy.base.SecretReference;
-import io.convoy.inventory.discovery.CredentialsRoute;
+import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
@@ -81,9 +81,9 @@ public final class ClientSettings {
 
     private String login(KafkaConnection way, Mechanism mechanism) {
         SecretReference reference = way.credentials().orElseThrow(() -> notGiven(way));
-        CredentialsRoute route = CredentialsRoute.configured();
+        CredentialsPolicy route = CredentialsPolicy.fromConfig();
         Arrays.stream(way.bootstrap().split(","))
-                .flatMap(address -> route.objection(Endpoint.parse(address).host()).stream())
+                .flatMap(address -> route.findObjection(Endpoint.parse(address).host()).stream())
                 .findFirst()
                 .ifPresent(objection -> {
                     throw new NotLetInException(objection);

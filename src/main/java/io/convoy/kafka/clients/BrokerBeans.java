@@ -2,10 +2,10 @@ package io.convoy.kafka.clients;
 
 import io.convoy.base.SecretReference;
 import io.convoy.execution.run.ClientLatency;
-import io.convoy.inventory.discovery.CredentialsRoute;
+import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.keys.TlsContexts;
 import io.convoy.inventory.model.Access.Jmx;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import io.convoy.jmx.TlsSockets;
 import io.convoy.jmx.UntrustedJmx;
 import io.convoy.jmx.HostSockets;
@@ -107,7 +107,7 @@ public final class BrokerBeans {
     private <T> T read(String address, Jmx jmx, Question<T> question) throws IOException, JMException {
         Optional<String[]> login = jmx.credentials()
                 .filter(ignored ->
-                        CredentialsRoute.configured().objection(address).isEmpty())
+                        CredentialsPolicy.fromConfig().findObjection(address).isEmpty())
                 .map(BrokerBeans::login);
         return UntrustedJmx.callFiltered(() -> {
             try (JMXConnector connector = connect(address, jmx, login)) {
@@ -122,7 +122,7 @@ public final class BrokerBeans {
         }
         Tls tls = jmx.tls().get();
         HostSockets plain = HostSockets.directTo(address, CONNECT);
-        HostSockets encrypted = new TlsSockets(plain, address, contexts.of(tls), tls.checksNames());
+        HostSockets encrypted = new TlsSockets(plain, address, contexts.getContext(tls), tls.checksNames());
         return UntrustedJmx.connect(address, port -> registry(port, encrypted, plain), encrypted, jmx.port(), login);
     }
 

@@ -1,6 +1,6 @@
 package io.convoy.kafka.clients;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,7 +29,7 @@ record ClientInventory(
                 members.stream().collect(Collectors.groupingBy(GroupMember::group, TreeMap::new, Collectors.toList()));
         List<String> lines = new ArrayList<>();
         byGroup.forEach((group, ofGroup) -> lines.add("consumer group " + group + ", "
-                + Counted.of(ofGroup.size(), "member") + ", reads " + String.join(", ", listTopics(List.of(group)))
+                + Plurals.format(ofGroup.size(), "member") + ", reads " + String.join(", ", listTopics(List.of(group)))
                 + ": "
                 + ofGroup.stream()
                         .map(member -> member.name() + " at " + member.host())

@@ -4,7 +4,7 @@ import io.convoy.execution.run.ClientLatency;
 import io.convoy.execution.run.LatencyProbe;
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import jakarta.inject.Singleton;
@@ -31,7 +31,7 @@ final class KafkaLatencyProbe implements LatencyProbe {
 
     @Override
     public boolean probes(Cluster cluster) {
-        return cluster.kind() == Kind.KAFKA && jmx(cluster).isPresent();
+        return cluster.kind() == ClusterKind.KAFKA && jmx(cluster).isPresent();
     }
 
     private static Optional<Jmx> jmx(Cluster cluster) {

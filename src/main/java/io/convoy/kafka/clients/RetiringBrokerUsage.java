@@ -3,7 +3,7 @@ package io.convoy.kafka.clients;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.MovingNodes;
@@ -73,7 +73,7 @@ final class RetiringBrokerUsage {
                 access.security().map(security -> new Tls(security.trustStore(), security.keyStore(), true));
         return access.jmx()
                 .map(jmx -> new Jmx(
-                        jmx.port(), jmx.credentials(), jmx.tls().map(tls -> tls.orStoresOf(listeners)), jmx.command()));
+                        jmx.port(), jmx.credentials(), jmx.tls().map(tls -> tls.withFallbackStores(listeners)), jmx.command()));
     }
 
     private Map<String, Boolean> readCounters(PlannedBroker broker, Map<Integer, String> alive, Jmx jmx) {

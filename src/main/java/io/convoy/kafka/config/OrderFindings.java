@@ -1,6 +1,6 @@
 package io.convoy.kafka.config;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.Listener;
@@ -85,7 +85,7 @@ public final class OrderFindings {
                         .isPresent()) {
             block(
                     key + " is " + value + ", but the target has "
-                            + Counted.of(nodes.target().size(), "broker") + ".",
+                            + Plurals.format(nodes.target().size(), "broker") + ".",
                     "Lower it, or add brokers to the target.");
         }
     }

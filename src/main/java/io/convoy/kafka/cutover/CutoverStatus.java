@@ -6,7 +6,7 @@ import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.clients.ProducerReader;
 import io.convoy.kafka.model.Objection;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
@@ -63,10 +63,10 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         String except = hasWaivers ? ", except for waived clients" : "";
         return Outcome.done(
                 "No request of a client was seen at the "
-                        + Counted.of(step.brokers().size(), "broker") + " of " + step.datacenter() + " since "
+                        + Plurals.format(step.brokers().size(), "broker") + " of " + step.datacenter() + " since "
                         + DurationText.formatInstant(watch.times().begun()) + except,
                 "For " + watch.quiet().toSeconds() + " s, none of the "
-                        + Counted.of(watch.members().firstIds().size(), "group member")
+                        + Plurals.format(watch.members().firstIds().size(), "group member")
                         + " of that time was present and no producer id of that time wrote" + except,
                 "Not observable: clients that are switched off, and restarts of producers without idempotence and of"
                         + " consumers without a group");

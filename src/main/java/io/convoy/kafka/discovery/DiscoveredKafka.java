@@ -95,7 +95,7 @@ final class DiscoveredKafka {
         facts.listeners().forEach((name, protocol) -> labels.put("listener-" + name, protocol));
         ManagedService.of(new ServiceTraces(
                         Map.of(), Optional.of(view), facts.listeners().keySet()))
-                .ifPresent(service -> labels.put(KafkaCluster.RUN_BY, service.word()));
+                .ifPresent(service -> labels.put(KafkaCluster.MANAGED_BY_LABEL, service.word()));
         return labels;
     }
 

@@ -26,7 +26,7 @@ public record ServiceTraces(Map<String, String> labels, Optional<KafkaView> view
 
     /** Returns the service that an operator or an importer named in the inventory's labels. */
     Optional<String> said() {
-        return Optional.ofNullable(labels.get(KafkaCluster.RUN_BY));
+        return Optional.ofNullable(labels.get(KafkaCluster.MANAGED_BY_LABEL));
     }
 
     boolean hasHost(Pattern name) {

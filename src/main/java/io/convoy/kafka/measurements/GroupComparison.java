@@ -1,6 +1,6 @@
 package io.convoy.kafka.measurements;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ record GroupComparison(String group, String topic, Optional<GroupOffsets> before
                 .ifPresent(then -> changes.add(
                         "offsets for " + now.partitions() + " instead of " + then.partitions() + " partitions"));
         if (now.belowStart() > 0) {
-            changes.add("below the start offset in " + Counted.of(now.belowStart(), "partition")
+            changes.add("below the start offset in " + Plurals.format(now.belowStart(), "partition")
                     + ": records were deleted before the group committed them");
         }
         return changes;

@@ -2,7 +2,7 @@ package io.convoy.kafka.measurements;
 
 import io.convoy.base.DurationText;
 import io.convoy.execution.notes.Measurement;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.measurements.OffsetSnapshot.GroupOffsets;
 import io.convoy.kafka.measurements.TopicComparison.Change;
 import io.convoy.kafka.model.Objection;
@@ -100,7 +100,7 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
         compareTopics().forEach(topic -> topic.findChanges().keySet().forEach(change -> changed.computeIfAbsent(
                         change, kind -> new ArrayList<>())
                 .add(topic.name())));
-        changed.forEach((change, topics) -> lines.add(Counted.of(topics.size(), "topic") + " of " + cluster + " ("
+        changed.forEach((change, topics) -> lines.add(Plurals.format(topics.size(), "topic") + " of " + cluster + " ("
                 + change.describe() + "): " + Objection.names(topics)));
         if (before.isEmpty()) {
             lines.add("There is no earlier measurement of " + cluster + " to compare with");
@@ -123,8 +123,8 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
 
     static String describeSize(String cluster, OffsetSnapshot snapshot) {
         Collection<TopicOffsets> topics = snapshot.topics().values();
-        return "Measured " + Counted.of(topics.size(), "topic") + " and "
-                + Counted.of(snapshot.groups().size(), "group")
+        return "Measured " + Plurals.format(topics.size(), "topic") + " and "
+                + Plurals.format(snapshot.groups().size(), "group")
                 + " of " + cluster + "; "
                 + topics.stream().mapToLong(TopicOffsets::inSync).sum() + " of "
                 + topics.stream().mapToLong(TopicOffsets::replicas).sum() + " replicas are in sync";

@@ -1,6 +1,6 @@
 package io.convoy.kafka.measurements;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.model.Objection;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -49,7 +49,7 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
         }
         TopicOffsets now = after.get();
         if (now.inSync() < now.replicas()) {
-            changes.put(Change.OUT_OF_SYNC, Counted.of(now.replicas() - now.inSync(), "replica") + " out of sync");
+            changes.put(Change.OUT_OF_SYNC, Plurals.format(now.replicas() - now.inSync(), "replica") + " out of sync");
         }
         if (now.countUnreadPartitions()
                         + before.map(TopicOffsets::countUnreadPartitions).orElse(0)

@@ -5,7 +5,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.plan.model.PlannedNode;
 import java.util.List;
@@ -33,7 +33,7 @@ public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destina
                             + " target datacenters: name the one that its brokers move to");
         }
         TargetDatacenter target = targets.get(0);
-        Datacenter source = target.replaces().flatMap(cluster::datacenter).orElseGet(() -> cluster.datacenters()
+        Datacenter source = target.replaces().flatMap(cluster::findDatacenter).orElseGet(() -> cluster.datacenters()
                 .get(0));
         return new MovingNodes(cluster, source, target.datacenter());
     }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
 import io.convoy.execution.run.Outcome;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.PartitionId;
@@ -32,12 +32,12 @@ final class Arrival {
                 .toList();
         if (!catchingUp.isEmpty()) {
             return Outcome.waiting(
-                    Counted.of(catchingUp.size(), "partition waits", "partitions wait")
+                    Plurals.format(catchingUp.size(), "partition waits", "partitions wait")
                             + " for replicas to get in sync, " + catchingUp.get(0) + " first",
                     SOON);
         }
         Stream<String> left = step.source().stream()
-                .map(id -> "Broker " + id + " has " + Counted.of(view.replicasOn(new BrokerId(id)), "replica")
+                .map(id -> "Broker " + id + " has " + Plurals.format(view.replicasOn(new BrokerId(id)), "replica")
                         + " of the topics that Convoy can see");
         Stream<String> arrived = Stream.of(view.partitions().size() + " visible partitions (" + view.data()
                 + " of one replica each) are on brokers " + step.destination() + ", all in sync");

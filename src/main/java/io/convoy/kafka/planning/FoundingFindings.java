@@ -1,6 +1,6 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.InheritedSettings;
 import io.convoy.kafka.config.OrderFindings;
@@ -112,7 +112,7 @@ final class FoundingFindings {
         boolean hasOwnContactPoints = move.nodes()
                 .cluster()
                 .target()
-                .flatMap(Target::access)
+                .flatMap(MigrationTarget::access)
                 .filter(access -> !access.contactPoints().isEmpty())
                 .isPresent();
         int port = move.nodes().port();

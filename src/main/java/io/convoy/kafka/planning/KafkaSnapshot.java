@@ -3,8 +3,8 @@ package io.convoy.kafka.planning;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.Clients;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
 import io.convoy.kafka.acls.LoginRights;
 import io.convoy.kafka.client.Quorum;
 import io.convoy.kafka.managed.ManagedService;
@@ -58,7 +58,7 @@ record KafkaSnapshot(
 
     StrategyChoice choice() {
         return StrategyChoice.of(new Circumstances(
-                cluster().target().map(Target::clients).orElse(Clients.UNKNOWN),
+                cluster().target().map(MigrationTarget::clients).orElse(ClientConstraints.UNKNOWN),
                 metadata(),
                 Version.parse(cluster().version()),
                 room(),
@@ -83,7 +83,7 @@ record KafkaSnapshot(
      * ProposingPlanner} adds them instead.
      */
     ChangePlan advised(ChangePlan plan) {
-        boolean demanded = cluster().target().map(Target::strategy).equals(Optional.of(plan.strategy()));
+        boolean demanded = cluster().target().map(MigrationTarget::strategy).equals(Optional.of(plan.strategy()));
         return demanded ? new StrategyAdvice(choice()).demanded(plan) : plan;
     }
 

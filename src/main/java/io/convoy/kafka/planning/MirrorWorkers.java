@@ -2,7 +2,7 @@ package io.convoy.kafka.planning;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.twoclusters.MirrorSettings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.plan.model.Finding;
@@ -49,7 +49,7 @@ record MirrorWorkers(int count, int brokers, ByteSize data) {
         return new Finding(
                 Severity.NOTE,
                 "MirrorMaker",
-                "It runs as " + Counted.of(count, "worker")
+                "It runs as " + Plurals.format(count, "worker")
                         + ". A worker shares the machine of a new broker, and listens on port " + MirrorSettings.PORT
                         + ".",
                 "Make sure that it can reach the old brokers from there"
@@ -60,7 +60,7 @@ record MirrorWorkers(int count, int brokers, ByteSize data) {
         return new Finding(
                 Severity.WARNING,
                 "MirrorMaker",
-                Counted.of(count, "worker") + " would copy " + data + " for " + DurationText.format(copying()) + ", at "
+                Plurals.format(count, "worker") + " would copy " + data + " for " + DurationText.format(copying()) + ", at "
                         + A_SECOND + " a second each, while producers go on writing.",
                 "Set 'mirrorWorkers: " + more.count + "' in the target: " + DurationText.format(more.copying()) + ".");
     }

@@ -1,7 +1,7 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
@@ -25,7 +25,7 @@ final class ProposingPlanner implements Planner {
 
     @Override
     public String strategy() {
-        return Target.PROPOSED_KAFKA;
+        return MigrationTarget.PROPOSED_KAFKA;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Counted;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.Cutover;
+import io.convoy.inventory.model.Plurals;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.Cutover;
 import io.convoy.kafka.config.Retirements;
 import io.convoy.kafka.sharedcluster.KafkaFacts;
 import io.convoy.kafka.sharedcluster.KafkaOverview;
@@ -63,7 +63,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
         return StepDraft.of(
                         "provision",
                         "provision-" + target(),
-                        "Start " + Counted.of(move.numbered().size(), "broker") + " of " + target()
+                        "Start " + Plurals.format(move.numbered().size(), "broker") + " of " + target()
                                 + " as a separate cluster",
                         step,
                         PER_NODE.multipliedBy(Math.max(1, move.numbered().size())))
@@ -93,8 +93,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
         return move.nodes()
                 .cluster()
                 .target()
-                .map(Target::clients)
-                .flatMap(Target.Clients::quiet)
+                .map(MigrationTarget::clients)
+                .flatMap(MigrationTarget.ClientConstraints::quiet)
                 .orElse(DEFAULT_QUIET);
     }
 
@@ -154,7 +154,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         () -> new Gate("Do all producers write to " + to + " only, and none of them to " + from + "?"));
     }
 
-    private static Step webhook(Target.Webhook hook, String from, String to) {
+    private static Step webhook(MigrationTarget.Webhook hook, String from, String to) {
         return new Webhook(hook.url(), hook.secret(), "move producers from " + from + " to " + to);
     }
 

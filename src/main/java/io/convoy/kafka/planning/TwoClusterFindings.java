@@ -1,6 +1,6 @@
 package io.convoy.kafka.planning;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.managed.ServiceFindings;
 import io.convoy.kafka.managed.ServiceTraces;
 import io.convoy.kafka.model.InternalTopics;
@@ -122,8 +122,8 @@ final class TwoClusterFindings {
             add(
                     Severity.WARNING,
                     "replication",
-                    move.destination() + " has " + Counted.of(brokers, "broker") + "; topics with more replicas get "
-                            + Counted.of(brokers, "replica") + ", and min.insync.replicas is at most that number: "
+                    move.destination() + " has " + Plurals.format(brokers, "broker") + "; topics with more replicas get "
+                            + Plurals.format(brokers, "replica") + ", and min.insync.replicas is at most that number: "
                             + Objection.names(fewer)
                             + ".",
                     "Add brokers to the target if that is too few.");
@@ -138,7 +138,7 @@ final class TwoClusterFindings {
             add(
                     Severity.WARNING,
                     "racks",
-                    "The source is in " + Counted.of(before, "rack") + " and " + move.destination() + " in " + racks
+                    "The source is in " + Plurals.format(before, "rack") + " and " + move.destination() + " in " + racks
                             + ".",
                     "Spread the target nodes over as many racks if the cluster must survive the loss of one.");
         }

@@ -1,6 +1,6 @@
 package io.convoy.kafka.reassignment;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.model.Broker;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.Objection;
@@ -49,7 +49,7 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
         int most = sides.destinations().size();
         return byTopic(partitions, PartitionDemand::replicationFactor, most)
                 .map(topics -> new Objection(
-                        "The destination has " + Counted.of(most, "broker") + ", too few for the replication factor of "
+                        "The destination has " + Plurals.format(most, "broker") + ", too few for the replication factor of "
                                 + topics,
                         "Add brokers to the destination, or lower the replication factor before the move"))
                 .stream()
@@ -60,7 +60,7 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
         int most = racks(sides.destinations().stream().map(Broker::id).toList());
         return byTopic(partitions, this::racksBefore, most)
                 .map(topics -> new Objection(
-                        "The destination has " + Counted.of(most, "rack") + ", and the replicas of these are in more: "
+                        "The destination has " + Plurals.format(most, "rack") + ", and the replicas of these are in more: "
                                 + topics,
                         "Add brokers in further racks to the destination, or lower the replication factor before"))
                 .stream()

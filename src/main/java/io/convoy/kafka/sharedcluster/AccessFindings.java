@@ -31,7 +31,7 @@ public final class AccessFindings {
 
     public static List<Finding> of(MovingNodes nodes) {
         boolean unused = nodes.cluster().access().flatMap(Access::credentials).isPresent()
-                && !security(nodes).protocol().logsIn();
+                && !security(nodes).protocol().usesSasl();
         return unused
                 ? List.of(new Finding(
                         Severity.WARNING,

@@ -1,6 +1,6 @@
 package io.convoy.kafka.sharedcluster;
 
-import io.convoy.inventory.model.Target.Clients;
+import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
 import io.convoy.kafka.managed.ManagedService;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param service the managed service that runs the brokers and lets no other brokers join, if any
  */
 public record Circumstances(
-        Clients clients,
+        ClientConstraints clients,
         Metadata metadata,
         Version version,
         Room room,
@@ -29,7 +29,7 @@ public record Circumstances(
     }
 
     /** Creates the inputs for a self-managed cluster. */
-    public Circumstances(Clients clients, Metadata metadata, Version version, Room room, List<String> stateful) {
+    public Circumstances(ClientConstraints clients, Metadata metadata, Version version, Room room, List<String> stateful) {
         this(clients, metadata, version, room, stateful, Optional.empty());
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.inventory.model.Access;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.KafkaStep.LeaveClients;
 import io.convoy.plan.model.KafkaStep.NameClients;
@@ -55,8 +55,8 @@ final class CutoverDrafts {
         Duration quiet = move.nodes()
                 .cluster()
                 .target()
-                .map(Target::clients)
-                .flatMap(Target.Clients::quiet)
+                .map(MigrationTarget::clients)
+                .flatMap(MigrationTarget.ClientConstraints::quiet)
                 .orElse(QUIET);
         return StepDraft.of(
                         "cutover",

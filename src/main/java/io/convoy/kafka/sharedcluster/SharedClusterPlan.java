@@ -1,7 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.base.ByteSize;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.config.BrokerTemplate;
 import io.convoy.kafka.config.Retirements;
 import io.convoy.kafka.measurements.MeasurementDrafts;
@@ -131,7 +131,7 @@ public final class SharedClusterPlan {
         return StepDraft.of(
                         "provision",
                         "provision-" + target,
-                        "Start " + Counted.of(move.destinations().size(), "broker") + " of " + target,
+                        "Start " + Plurals.format(move.destinations().size(), "broker") + " of " + target,
                         step,
                         PER_NODE.multipliedBy(move.destinations().size()))
                 .because("They get the listeners and settings of the old ones. A broker without the listener that"

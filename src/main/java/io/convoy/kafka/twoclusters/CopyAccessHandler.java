@@ -3,7 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.AccessAdmin;
 import io.convoy.kafka.client.AccessRules;
 import io.convoy.kafka.client.KafkaConnections;
@@ -45,16 +45,16 @@ class CopyAccessHandler implements StatelessHandler<CopyAccess> {
         if (missing.canBeAdded()) {
             add(missing, destination);
             return Outcome.waiting(
-                    "Copying " + Counted.of(missing.acls().size(), "ACL") + " and "
-                            + Counted.of(missing.quotas().size(), "quota"),
+                    "Copying " + Plurals.format(missing.acls().size(), "ACL") + " and "
+                            + Plurals.format(missing.quotas().size(), "quota"),
                     SOON);
         }
         List<String> left = missing.forPeople(step.destination());
         if (left.isEmpty()) {
             return Outcome.done(step.destination() + " has everything of " + step.source() + ": "
-                    + Counted.of(wanted.allAcls().size(), "ACL") + ", "
-                    + Counted.of(wanted.quotas().size(), "quota") + " and "
-                    + Counted.of(wanted.users().size(), "SCRAM user"));
+                    + Plurals.format(wanted.allAcls().size(), "ACL") + ", "
+                    + Plurals.format(wanted.quotas().size(), "quota") + " and "
+                    + Plurals.format(wanted.users().size(), "SCRAM user"));
         }
         return context.confirmation()
                 .<Outcome>map(

@@ -1,7 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.execution.run.Progress;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.LogReader;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;
@@ -106,7 +106,7 @@ public record Drain(ReadingView view, Map<String, Map<PartitionId, Long>> unread
             return "has read everything";
         }
         String lag = "lags by " + behind + " in "
-                + Counted.of(unread.getOrDefault(group.name(), Map.of()).size(), "partition");
+                + Plurals.format(unread.getOrDefault(group.name(), Map.of()).size(), "partition");
         return group.isAtWork() ? lag : lag + " and has no active member: start its consumers";
     }
 

@@ -3,7 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
@@ -67,8 +67,8 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
         drain.view().groups().stream()
                 .filter(group -> !drain.unread().containsKey(group.name()))
                 .forEach(group -> evidence.add(group.name() + ": read to the end of "
-                        + Counted.of(group.committed().size(), "partition") + ", with "
-                        + Counted.of(group.members(), "live member")));
+                        + Plurals.format(group.committed().size(), "partition") + ", with "
+                        + Plurals.format(group.members(), "live member")));
         List<PartitionId> unclaimed = drain.view().unclaimed();
         if (!unclaimed.isEmpty()) {
             evidence.add("Read by no group: " + Objection.names(unclaimed));

@@ -3,7 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.TopicShape;
@@ -45,6 +45,6 @@ class DropTopicsHandler implements StatelessHandler<DropTopics> {
             return Outcome.done("None of the " + ours.size() + " topics is in " + step.destination());
         }
         destination.delete(there);
-        return Outcome.waiting(Counted.of(there.size(), "topic is", "topics are") + " being deleted", SOON);
+        return Outcome.waiting(Plurals.format(there.size(), "topic is", "topics are") + " being deleted", SOON);
     }
 }

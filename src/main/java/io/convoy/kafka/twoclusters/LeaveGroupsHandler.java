@@ -3,7 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.model.GroupState;
@@ -49,7 +49,7 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
         Map<String, String> active = new TreeMap<>();
         groups.stream()
                 .filter(GroupState::isAtWork)
-                .forEach(group -> active.put(group.name(), Counted.of(group.members(), "member")));
+                .forEach(group -> active.put(group.name(), Plurals.format(group.members(), "member")));
         others.stream().filter(OtherGroup::isAtWork).forEach(group -> active.put(group.name(), "has members"));
         return active;
     }

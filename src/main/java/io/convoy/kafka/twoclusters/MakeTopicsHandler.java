@@ -3,7 +3,7 @@ package io.convoy.kafka.twoclusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
@@ -78,7 +78,7 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
                 .map(TopicShape::name)
                 .toList();
         return java.util.stream.Stream.of(
-                        Counted.of(wanted.size(), "topic") + " with "
+                        Plurals.format(wanted.size(), "topic") + " with "
                                 + wanted.stream()
                                         .mapToInt(TopicShape::partitions)
                                         .sum()

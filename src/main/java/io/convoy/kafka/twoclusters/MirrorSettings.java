@@ -1,6 +1,6 @@
 package io.convoy.kafka.twoclusters;
 
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.model.InternalTopics;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
@@ -84,8 +84,8 @@ public record MirrorSettings(TwoClusterMigration move) {
         return move.nodes()
                 .cluster()
                 .target()
-                .map(Target::clients)
-                .flatMap(Target.Clients::prefixedTopics)
+                .map(MigrationTarget::clients)
+                .flatMap(MigrationTarget.ClientConstraints::prefixedTopics)
                 .orElse(false);
     }
 

@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.client.DestinationInUse;
 import io.convoy.kafka.client.KafkaConnections;
@@ -68,7 +68,7 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         left.forEach((partition, behind) -> byTopic.merge(partition.topic(), behind, Long::sum));
         List<Progress.Part> parts = new ArrayList<>();
         byTopic.forEach((topic, behind) ->
-                parts.add(new Progress.Part(topic, Counted.of(behind, "record") + " to copy", OptionalDouble.empty())));
+                parts.add(new Progress.Part(topic, Plurals.format(behind, "record") + " to copy", OptionalDouble.empty())));
         long all =
                 logs.values().stream().mapToLong(log -> log.end() - log.start()).sum();
         long behind = left.values().stream().mapToLong(Long::longValue).sum();

@@ -1,7 +1,7 @@
 package io.convoy.kafka.twoclusters;
 
 import io.convoy.base.Digest;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kafka.model.GroupState;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.ReadingView;
@@ -38,7 +38,7 @@ record Translation(List<String> found, Map<String, String> missing, String diges
             if (lacking > 0) {
                 missing.put(group.name(), "no translated offset in " + lacking + " of " + needed + " partitions");
             } else if (needed > 0) {
-                found.add(group.name() + ": continues in " + Counted.of(needed, "partition") + ", with "
+                found.add(group.name() + ": continues in " + Plurals.format(needed, "partition") + ", with "
                         + again(source, destination, group, there, prefix) + " records that it has already read");
             }
         }

@@ -1,6 +1,6 @@
 package io.convoy.kafka.twoclusters;
 
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.client.ClusterEndpointAdmin;
 import io.convoy.kafka.model.BrokerFile;
 import io.convoy.kafka.model.KafkaView;
@@ -73,7 +73,7 @@ public record TwoClusterMigration(MovingNodes nodes, Optional<Seen> seen, Option
 
     /** Returns the number of MirrorMaker workers that the inventory requests; empty means one worker. */
     public Optional<Integer> mirrorWorkers() {
-        return nodes.cluster().target().flatMap(Target::mirrorWorkers);
+        return nodes.cluster().target().flatMap(MigrationTarget::mirrorWorkers);
     }
 
     public List<TopicShape> topics() {

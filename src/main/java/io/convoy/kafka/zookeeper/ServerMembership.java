@@ -6,7 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
@@ -46,7 +46,7 @@ final class ServerMembership implements Membership {
         List<Endpoint> old = cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
                 .map(KafkaMetadata::servers)
                 .orElse(List.of());
-        List<Endpoint> fresh = cluster.target().map(Target::zookeeperServers).orElse(List.of());
+        List<Endpoint> fresh = cluster.target().map(MigrationTarget::zookeeperServers).orElse(List.of());
         return Stream.concat(old.stream(), fresh.stream())
                 .filter(server -> !leaving.contains(server.host()))
                 .toList();

@@ -6,7 +6,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.PatientLook;
@@ -87,7 +87,7 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
     private static Outcome judge(Resource backup, int nodes) {
         int finished = backup.number("status", "finishedNodes").orElse(0);
         String listed = "Medusa lists the backup " + backup.name() + " with " + finished + " of "
-                + Counted.of(nodes, "node")
+                + Plurals.format(nodes, "node")
                 + backup.text("status", "totalSize").map(size -> ", " + size).orElse("");
         return finished < nodes ? Outcome.retry(listed) : Outcome.done(listed);
     }

@@ -3,7 +3,7 @@ package io.convoy.kubernetes.clusters;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.PatientLook;
 import io.convoy.kubernetes.client.Sides;
@@ -60,7 +60,7 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
             return volumes.isEmpty()
                     ? Outcome.done("Nothing is left of the K8ssandraCluster " + step.name() + ", and no volume of it")
                     : Outcome.waiting(
-                            Counted.of(volumes.size(), "volume") + " of " + step.name() + " are being deleted",
+                            Plurals.format(volumes.size(), "volume") + " of " + step.name() + " are being deleted",
                             LOOK_AGAIN);
         });
     }

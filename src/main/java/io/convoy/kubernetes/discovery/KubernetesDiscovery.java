@@ -9,7 +9,7 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
-import io.convoy.inventory.model.Route;
+import io.convoy.inventory.model.NodeRoute;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.KubernetesTrouble;
@@ -42,7 +42,7 @@ final class KubernetesDiscovery implements PlatformDiscovery {
     }
 
     @Override
-    public Fleet discover(Map<String, String> way) {
+    public Fleet discoverFleet(Map<String, String> way) {
         TreeSet<String> unknown = new TreeSet<>(way.keySet());
         KEYS.forEach(unknown::remove);
         if (!unknown.isEmpty()) {
@@ -88,7 +88,7 @@ final class KubernetesDiscovery implements PlatformDiscovery {
 
     private static Cluster reached(Cluster cluster, KubernetesAccess place) {
         Access access = new Access(
-                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Route.PLAIN, Optional.of(place));
+                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), NodeRoute.DIRECT, Optional.of(place));
         return new CassandraCluster(cluster.profile(), cluster.datacenters(), Optional.of(access), Optional.empty());
     }
 }

@@ -21,7 +21,7 @@ final class ResourceFile {
     static Stream<Cluster> read(Map<String, Object> tree, ImportFormat format) {
         try {
             return new InventoryReader(LARGEST)
-                    .read(JSON.writeValueAsBytes(tree), format, Fleet.DEFAULT_NAME).clusters().stream();
+                    .readFleet(JSON.writeValueAsBytes(tree), format, Fleet.DEFAULT_NAME).clusters().stream();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("Resources are plain values", e);
         }

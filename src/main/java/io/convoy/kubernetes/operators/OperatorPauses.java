@@ -2,7 +2,7 @@ package io.convoy.kubernetes.operators;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -79,7 +79,7 @@ public class OperatorPauses {
             return Optional.empty();
         }
         scale(api, pause.operator(), 0);
-        return Optional.of(pause.operator() + " had been scaled to " + Counted.of(wanted(running.get()), "replica"));
+        return Optional.of(pause.operator() + " had been scaled to " + Plurals.format(wanted(running.get()), "replica"));
     }
 
     /** Ends this run's pause of the operator. The last run to do so scales the operator up. */

@@ -4,7 +4,7 @@ import io.convoy.execution.run.ChangeProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.Sides;
@@ -60,7 +60,7 @@ final class OperatorProbe implements ChangeProbe {
     private static Difference difference(Operator operator, int replicas) {
         return new Difference(
                 "operator " + operator,
-                "scaled to " + Counted.of(replicas, "replica"),
+                "scaled to " + Plurals.format(replicas, "replica"),
                 "zero until its cluster has moved (does Argo CD or Flux scale it?)");
     }
 }

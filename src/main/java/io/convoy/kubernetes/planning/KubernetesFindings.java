@@ -1,6 +1,6 @@
 package io.convoy.kubernetes.planning;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.GitOps;
 import io.convoy.kubernetes.model.K8ssandraCluster;
@@ -157,13 +157,13 @@ final class KubernetesFindings {
         if (datacenter.size() < FEWEST_NODES) {
             blocker(
                     subject,
-                    "It has " + Counted.of(datacenter.size(), "node") + ". The new operator sets three replicas of"
+                    "It has " + Plurals.format(datacenter.size(), "node") + ". The new operator sets three replicas of"
                             + " system_auth for it whatever its size, and a login needs two of them.",
                     "Scale it to " + REPLICAS + " nodes, and plan again.");
         } else if (datacenter.size() < REPLICAS) {
             warning(
                     subject,
-                    "It has " + Counted.of(datacenter.size(), "node")
+                    "It has " + Plurals.format(datacenter.size(), "node")
                             + ". The new operator sets three replicas of system_auth for it whatever its size, so that"
                             + " nobody can log in there while a node is down.",
                     "Scale it to " + REPLICAS + " nodes, or accept this by approving the plan.");
@@ -253,7 +253,7 @@ final class KubernetesFindings {
         move.manifest().ifPresent(manifest -> {
             storage(view, manifest);
             findings.addAll(RingFindings.of(move, move.old().orElseThrow(), new K8ssandraCluster(manifest)));
-            if (move.newPlace().isSamePlace(move.oldPlace())) {
+            if (move.newPlace().hasSameNamespaceAndContext(move.oldPlace())) {
                 blocker(
                         "cluster " + move.newPlace(),
                         "Old and new cluster are in the same namespace of the same Kubernetes cluster, and share their"

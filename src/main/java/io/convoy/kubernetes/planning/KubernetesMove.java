@@ -4,8 +4,8 @@ import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KubernetesAccess;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraCluster;
@@ -40,7 +40,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
     /** Rejects a cluster whose target has no datacenters, or has one that replaces no source datacenter. */
     KubernetesMove {
         List<TargetDatacenter> planned =
-                cluster.target().map(Target::datacenters).orElse(List.of());
+                cluster.target().map(MigrationTarget::datacenters).orElse(List.of());
         if (planned.isEmpty()
                 || planned.stream().anyMatch(datacenter -> datacenter.replaces().isEmpty())) {
             String why = "name the datacenters that it gets, each with 'replaces' for the one that goes";
@@ -51,7 +51,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
     }
 
     List<TargetDatacenter> planned() {
-        return cluster.target().map(Target::datacenters).orElse(List.of());
+        return cluster.target().map(MigrationTarget::datacenters).orElse(List.of());
     }
 
     /** Returns the Cassandra names of the datacenters that are replaced. */
@@ -67,7 +67,7 @@ record KubernetesMove(Cluster cluster, Optional<KubernetesView> view, Resource t
 
     KubernetesAccess newPlace() {
         return cluster.target()
-                .flatMap(Target::access)
+                .flatMap(MigrationTarget::access)
                 .flatMap(access -> access.kubernetes())
                 .orElseThrow();
     }

@@ -1,6 +1,6 @@
 package io.convoy.kubernetes.planning;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.OperatorFound;
@@ -171,7 +171,7 @@ final class KubernetesPhases {
                 StepDraft.of(
                                 PROVISION,
                                 "apply-" + name,
-                                "Create the K8ssandraCluster " + name + " with " + Counted.of(nodes, "node"),
+                                "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodes, "node"),
                                 new ApplyCluster(
                                         move.manifest().map(Resource::tree).orElse(java.util.Map.of()), move.changes()),
                                 A_POD.multipliedBy(nodes))

@@ -1,6 +1,6 @@
 package io.convoy.kubernetes.planning;
 
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.plan.model.Finding;

@@ -1,7 +1,7 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
 import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
 import io.convoy.plan.model.KubernetesStep.RebuildByOperator;

@@ -4,7 +4,7 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.kubernetes.client.KubernetesClusters;
 import io.convoy.kubernetes.client.PatientLook;
 import io.convoy.kubernetes.client.Sides;
@@ -68,7 +68,7 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
         order.withdraw();
         Optional<String> fault = task.fault(pods, step.source());
         if (fault.isEmpty()) {
-            return Outcome.done("The task " + order.taskName() + " has rebuilt " + Counted.of(pods, "pod") + " from "
+            return Outcome.done("The task " + order.taskName() + " has rebuilt " + Plurals.format(pods, "pod") + " from "
                     + step.source() + ", and failed on none");
         }
         FailedTask failed = new FailedTask(task.uid());

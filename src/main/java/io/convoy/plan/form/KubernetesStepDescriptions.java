@@ -3,7 +3,7 @@ package io.convoy.plan.form;
 import static io.convoy.plan.form.StepPhrases.code;
 import static io.convoy.plan.form.StepPhrases.codes;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
@@ -114,7 +114,7 @@ final class KubernetesStepDescriptions {
             new StepDescription<>(
                     RetireCluster.class,
                     s -> "The K8ssandraCluster " + code(s.name()) + " of the old side is marked for deletion, and its "
-                            + Counted.of(
+                            + Plurals.format(
                                     s.nodes().values().stream()
                                             .mapToInt(List::size)
                                             .sum(),

@@ -2,7 +2,7 @@ package io.convoy.plan.form;
 
 import io.convoy.base.Digest;
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Finding;
@@ -95,8 +95,8 @@ public final class PlanMarkdown {
     private String state() {
         long blockers = count(Finding.Severity.BLOCKER);
         long warnings = count(Finding.Severity.WARNING);
-        return (blockers == 0 ? "can be approved" : "**blocked** by " + Counted.of(blockers, "finding")) + ", "
-                + Counted.of(warnings, "warning");
+        return (blockers == 0 ? "can be approved" : "**blocked** by " + Plurals.format(blockers, "finding")) + ", "
+                + Plurals.format(warnings, "warning");
     }
 
     private long count(Finding.Severity severity) {

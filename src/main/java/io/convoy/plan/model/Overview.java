@@ -3,7 +3,7 @@ package io.convoy.plan.model;
 import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

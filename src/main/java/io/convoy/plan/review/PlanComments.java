@@ -6,7 +6,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -95,7 +95,7 @@ public class PlanComments {
         List<PlanComment> open = store.open(cluster);
         if (!open.isEmpty()) {
             throw Refusal.conflict(
-                    "The plan of cluster " + cluster + " has " + Counted.of(open.size(), "open comment")
+                    "The plan of cluster " + cluster + " has " + Plurals.format(open.size(), "open comment")
                             + ": answer and resolve them first",
                     open.stream()
                             .map(comment ->

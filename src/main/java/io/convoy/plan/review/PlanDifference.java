@@ -109,7 +109,7 @@ public record PlanDifference(
     }
 
     private static List<FieldChange> fieldsBetween(JsonNode then, JsonNode now) {
-        return JsonChange.between(then, now, JsonChange::members).stream()
+        return JsonChange.between(then, now, JsonChange::findObjectMembers).stream()
                 .map(change -> new FieldChange(pointer(change), text(change.before()), text(change.after())))
                 .toList();
     }

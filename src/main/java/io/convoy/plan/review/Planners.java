@@ -2,7 +2,7 @@ package io.convoy.plan.review;
 
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -29,7 +29,7 @@ class Planners {
      */
     Planner of(Cluster cluster) {
         String strategy = cluster.target()
-                .map(Target::strategy)
+                .map(MigrationTarget::strategy)
                 .orElseThrow(() -> Refusal.invalidAt(
                         "/target",
                         "Cluster " + cluster.name() + " has no target. Set one in the inventory, with one of the"

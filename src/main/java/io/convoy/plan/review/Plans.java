@@ -6,7 +6,7 @@ import io.convoy.base.Digest;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
 import io.convoy.plan.model.ChangePlan;
@@ -206,7 +206,7 @@ public class Plans {
                 .toList();
         if (!blockers.isEmpty()) {
             throw Refusal.conflict(
-                    "The plan of cluster " + plan.cluster() + " is blocked by " + Counted.of(blockers.size(), "finding")
+                    "The plan of cluster " + plan.cluster() + " is blocked by " + Plurals.format(blockers.size(), "finding")
                             + ": fix what it names and plan again",
                     blockers);
         }

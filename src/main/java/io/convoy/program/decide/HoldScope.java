@@ -82,7 +82,7 @@ public record HoldScope(String value) {
                 .filter(scope -> scope.startsWith(value.substring(0, value.indexOf(':') + 1)))
                 .distinct()
                 .toList();
-        return NearestWord.to(value, known)
+        return NearestWord.find(value, known)
                 .map(near -> " Did you mean " + near + "?")
                 .orElse("");
     }

@@ -23,8 +23,8 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.file.Problems;
-import io.convoy.inventory.file.YamlTree;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.YamlTreeParser;
 import io.convoy.program.model.Dependency;
 import io.convoy.program.model.Failures;
 import io.convoy.program.model.Hook;
@@ -105,9 +105,9 @@ public final class ProgramForm {
         if (!REFERENCE.matcher(text).find()) {
             return;
         }
-        Problems problems = new Problems();
+        ProblemCollector problems = new ProblemCollector();
         try {
-            YamlTree.read(text, problems, DEEPEST);
+            YamlTreeParser.read(text, problems, DEEPEST);
             problems.throwIfAny();
         } catch (Refusal refusal) {
             List<Problem> problemsOfText = refusal.problems().stream()

@@ -117,7 +117,7 @@ final class ProgramMistake {
         return known.stream()
                 .filter(word -> written.length() > 2 && word.regionMatches(true, 0, written, 0, written.length()))
                 .findFirst()
-                .or(() -> NearestWord.to(written, known))
+                .or(() -> NearestWord.find(written, known))
                 .map(near -> "; did you mean '" + near + "'?")
                 .orElse("");
     }

@@ -3,7 +3,7 @@ package io.convoy.program.form;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.program.decide.Precedence;
 import io.convoy.program.model.Failures;
 import io.convoy.program.model.Limit;
@@ -42,7 +42,7 @@ final class ProgramRules {
         rules.failures("/failures", program.failures());
         if (!rules.problems.isEmpty()) {
             throw Refusal.invalid(
-                    "The program has " + Counted.of(rules.problems.size(), "problem") + "; nothing was changed",
+                    "The program has " + Plurals.format(rules.problems.size(), "problem") + "; nothing was changed",
                     rules.problems);
         }
     }

@@ -85,7 +85,7 @@ public record Selection(String pointer, String select, long clusters) {
     /** Returns a message that the cluster does not exist, with the most similar name as a suggestion. */
     private static String unknown(ClusterName cluster, Set<String> names) {
         return "There is no cluster '" + cluster + "' in the inventory"
-                + NearestWord.to(cluster.value(), names)
+                + NearestWord.find(cluster.value(), names)
                         .map(near -> ": did you mean '" + near + "'?")
                         .orElse("");
     }

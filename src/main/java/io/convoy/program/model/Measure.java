@@ -1,6 +1,6 @@
 package io.convoy.program.model;
 
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.Subject;
 
@@ -21,7 +21,7 @@ public enum Measure {
 
     /** Formats an amount with its unit, for example {@code 3 clusters}. */
     String words(long number) {
-        return Counted.of(number, one, many);
+        return Plurals.format(number, one, many);
     }
 
     /** Returns the amount that one migrating cluster uses before its point of no return. */

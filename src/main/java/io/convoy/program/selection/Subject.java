@@ -2,7 +2,7 @@ package io.convoy.program.selection;
 
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import java.time.Duration;
 import java.util.Map;
 
@@ -18,7 +18,7 @@ public record Subject(ClusterName name, Traits traits, int nodes, long dataBytes
     public static Subject of(Cluster cluster, DurationModel pace) {
         int made = cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(Target.TargetDatacenter::datacenter)
+                .map(MigrationTarget.TargetDatacenter::datacenter)
                 .mapToInt(io.convoy.inventory.model.Datacenter::nodeCount)
                 .sum();
         int nodes = made == 0 ? cluster.nodeCount() : made;

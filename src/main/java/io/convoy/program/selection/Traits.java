@@ -4,7 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +66,7 @@ public record Traits(Map<Dimension, Set<String>> values) {
     private static Stream<Datacenter> places(Cluster cluster) {
         Stream<Datacenter> toBe = cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
-                .map(Target.TargetDatacenter::datacenter);
+                .map(MigrationTarget.TargetDatacenter::datacenter);
         return Stream.concat(cluster.datacenters().stream(), toBe);
     }
 
@@ -88,9 +88,9 @@ public record Traits(Map<Dimension, Set<String>> values) {
                         .map(from -> from + " to " + region(made.datacenter())));
     }
 
-    private static Stream<Datacenter> replaced(Cluster cluster, Target.TargetDatacenter made) {
+    private static Stream<Datacenter> replaced(Cluster cluster, MigrationTarget.TargetDatacenter made) {
         return made.replaces().isPresent()
-                ? cluster.datacenter(made.replaces().get()).stream()
+                ? cluster.findDatacenter(made.replaces().get()).stream()
                 : cluster.datacenters().stream();
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.provision.adapters;
 
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -68,7 +68,7 @@ class ProvisionerCatalog implements PlanCheck {
                 ? List.of(new Finding(
                         Finding.Severity.BLOCKER,
                         "provisioner",
-                        "The inventory has no address for " + Counted.of(unaddressed, "new node")
+                        "The inventory has no address for " + Plurals.format(unaddressed, "new node")
                                 + ", so the manual provisioner cannot see them start.",
                         "List the target's nodes with their addresses, or name a program in target.provisioner."))
                 : List.of();

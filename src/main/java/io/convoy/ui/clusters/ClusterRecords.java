@@ -50,7 +50,7 @@ class ClusterRecords {
                 plans.revisions(cluster.name()),
                 plans.approval(cluster.name()),
                 runs.of(cluster.name()),
-                history.of(cluster.name()));
+                history.listRecentChanges(cluster.name()));
     }
 
     Optional<List<String>> clients(Cluster cluster) {

@@ -5,7 +5,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.model.Kind;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.plan.review.Approval;
@@ -59,7 +59,7 @@ record ClusterView(
     }
 
     public boolean canBeFrozen() {
-        return cluster.kind().equals(Kind.CASSANDRA.word());
+        return cluster.kind().equals(ClusterKind.CASSANDRA.word());
     }
 
     public Topology topology() {

@@ -4,7 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.FleetLocation;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.program.model.Wave;
 import java.util.Arrays;
 import java.util.List;
@@ -67,6 +67,6 @@ record BulkOrder(BulkAction action, String wave) {
     }
 
     private static String whom(List<ClusterName> clusters) {
-        return clusters.size() == 1 ? clusters.get(0).value() : Counted.of(clusters.size(), "cluster");
+        return clusters.size() == 1 ? clusters.get(0).value() : Plurals.format(clusters.size(), "cluster");
     }
 }

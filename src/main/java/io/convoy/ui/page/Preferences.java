@@ -40,7 +40,7 @@ public record Preferences(ZoneId zone, String theme) {
         return Refusal.invalidAt(
                 "/zone",
                 "'" + zone + "' is not a time zone: "
-                        + NearestWord.to(zone, ZoneId.getAvailableZoneIds())
+                        + NearestWord.find(zone, ZoneId.getAvailableZoneIds())
                                 .map(near -> "did you mean " + near + "?")
                                 .orElse("write one such as Europe/Berlin"));
     }

@@ -3,7 +3,7 @@ package io.convoy.ui.program;
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.ui.page.Pages;
 import io.convoy.wave.people.Holds;
@@ -42,7 +42,7 @@ class HoldResource {
     public Response hold(@PathParam("scope") String scope, @FormParam("reason") @Nullable String reason) {
         Holds.Standing held =
                 holds.set(HoldScope.parse(scope), Pages.reason(reason), Optional.empty(), false, caller.actor());
-        return pages.next("/ui/program", "Held: " + Counted.of(held.clusters(), "cluster"));
+        return pages.next("/ui/program", "Held: " + Plurals.format(held.clusters(), "cluster"));
     }
 
     @POST

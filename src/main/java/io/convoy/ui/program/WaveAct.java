@@ -1,7 +1,7 @@
 package io.convoy.ui.program;
 
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Progress;
 import java.util.List;
@@ -17,9 +17,9 @@ record WaveAct(String word, String verb, Permission permission, List<String> wil
 
     /** Returns the actions that the wave's state allows. */
     static List<WaveAct> of(Timeline.Wave wave) {
-        String ahead = Counted.of(wave.count(Progress::isAhead), "cluster")
+        String ahead = Plurals.format(wave.count(Progress::isAhead), "cluster")
                 + " may start, each as soon as its plan is approved and windows, limits and holds allow it.";
-        String stop = "Nothing more of it starts. " + Counted.of(wave.count(Progress.MOVING::equals), "run")
+        String stop = "Nothing more of it starts. " + Plurals.format(wave.count(Progress.MOVING::equals), "run")
                 + " will stop at the next safe point; nothing is undone.";
         WaveAct abort = new WaveAct(
                 "abort",

@@ -6,7 +6,7 @@ import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.Status;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
 import java.time.Duration;
@@ -98,7 +98,7 @@ record RunAct(
                 Permission.MOVE_UNDO,
                 true,
                 List.of(
-                        "Undoes " + Counted.of(undone.size(), "step") + ", the last one first; about "
+                        "Undoes " + Plurals.format(undone.size(), "step") + ", the last one first; about "
                                 + DurationText.format(length) + " if undoing takes as long as doing.",
                         "Clients keep working on the old nodes."),
                 undone.stream().limit(SHOWN).map(PlannedStep::title).toList()));

@@ -2,7 +2,7 @@ package io.convoy.ui.settings;
 
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.inventory.discovery.Discoveries;
+import io.convoy.inventory.discovery.DiscoveryService;
 import io.convoy.inventory.document.InventoryExport;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.FormParam;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class DiscoveryResource {
 
-    private final Discoveries discoveries;
+    private final DiscoveryService discoveries;
 
-    DiscoveryResource(Discoveries discoveries) {
+    DiscoveryResource(DiscoveryService discoveries) {
         this.discoveries = discoveries;
     }
 
@@ -33,7 +33,7 @@ class DiscoveryResource {
         Map<String, String> way =
                 credentials == null || credentials.isBlank() ? Map.of() : Map.of("credentials", credentials.strip());
         return Response.ok(
-                        InventoryExport.yaml(discoveries.discover(address == null ? "" : address.strip(), way)),
+                        InventoryExport.toYaml(discoveries.discoverFleet(address == null ? "" : address.strip(), way)),
                         "application/yaml")
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"discovered.yaml\"")
                 .build();

@@ -5,9 +5,9 @@ import io.convoy.api.inventory.ImportOrders;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.SourceFile;
-import io.convoy.inventory.binding.Sources;
-import io.convoy.inventory.store.InventoryImport;
-import io.convoy.inventory.store.Removal;
+import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.store.ImportResult;
+import io.convoy.inventory.store.RemovalPolicy;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
@@ -52,7 +52,7 @@ class ImportResource {
      * @param content the file in Base64, which the confirmation form sends again
      */
     @CheckedTemplate(basePath = "settings", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record ImportPage(PageView page, String name, String content, String fleet, InventoryImport result)
+    record ImportPage(PageView page, String name, String content, String fleet, ImportResult result)
             implements TemplateInstance {}
 
     @POST
@@ -72,7 +72,7 @@ class ImportResource {
                 name,
                 Base64.getEncoder().encodeToString(source.content()),
                 owner,
-                imports.preview(sources(source), named(owner), Removal.NONE));
+                imports.preview(sources(source), named(owner), RemovalPolicy.NONE));
     }
 
     @POST
@@ -84,8 +84,8 @@ class ImportResource {
             @FormParam("content") @Nullable String content,
             @FormParam("fleet") @Nullable String fleet) {
         String file = name == null ? "" : name;
-        InventoryImport result = imports.run(
-                sources(new SourceFile(file, decoded(content))), named(fleet == null ? "" : fleet), Removal.NONE);
+        ImportResult result = imports.run(
+                sources(new SourceFile(file, decoded(content))), named(fleet == null ? "" : fleet), RemovalPolicy.NONE);
         return pages.next(
                 "/ui/settings#import",
                 "Imported " + file + ": " + result.added().size() + " clusters are new, "
@@ -100,8 +100,8 @@ class ImportResource {
         }
     }
 
-    private static Sources sources(SourceFile file) {
-        return new Sources(List.of(file), Optional.empty(), Optional.empty());
+    private static ImportSources sources(SourceFile file) {
+        return new ImportSources(List.of(file), Optional.empty(), Optional.empty());
     }
 
     private static Optional<String> named(String fleet) {

@@ -2,7 +2,7 @@ package io.convoy.ui.today;
 
 import io.convoy.api.program.AgendaBody;
 import io.convoy.base.DurationText;
-import io.convoy.inventory.model.Counted;
+import io.convoy.inventory.model.Plurals;
 import io.convoy.ui.page.Address;
 import io.convoy.ui.page.Look;
 import java.time.Instant;
@@ -64,7 +64,7 @@ record MatterRow(AgendaBody.Item item) {
     public String heldUp() {
         return item.heldUp() == 0
                 ? ""
-                : Counted.of(item.heldUp(), "cluster") + " cannot start before, " + DurationText.format(item.work())
+                : Plurals.format(item.heldUp(), "cluster") + " cannot start before, " + DurationText.format(item.work())
                         + " of work";
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.wave.admission;
 
 import io.convoy.execution.engine.SuccessListener;
 import io.convoy.execution.run.Run;
-import io.convoy.inventory.store.MovedClusters;
+import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.nodestatus.ObservedMembers;
 import io.convoy.plan.model.ChangePlan;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,16 +14,16 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 class MoveRecorder implements SuccessListener {
 
-    private final MovedClusters moved;
+    private final MigratedClusterStore moved;
     private final ObservedMembers members;
 
-    MoveRecorder(MovedClusters moved, ObservedMembers members) {
+    MoveRecorder(MigratedClusterStore moved, ObservedMembers members) {
         this.moved = moved;
         this.members = members;
     }
 
     @Override
     public void onSuccess(Run run, ChangePlan plan) {
-        moved.recordMove(run.cluster(), plan.strategy(), members.findAddresses(run.cluster()));
+        moved.recordMigration(run.cluster(), plan.strategy(), members.findAddresses(run.cluster()));
     }
 }

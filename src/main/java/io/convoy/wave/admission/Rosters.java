@@ -3,7 +3,7 @@ package io.convoy.wave.admission;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.inventory.store.MovedClusters;
+import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.model.Member;
 import io.convoy.program.model.Program;
@@ -21,7 +21,7 @@ public class Rosters {
 
     private final ProgramStore store;
     private final InventoryStore inventory;
-    private final MovedClusters moved;
+    private final MigratedClusterStore moved;
     private volatile Kept kept = new Kept(-1, -1, Roster.of(Program.EMPTY, List.of()));
 
     private record Kept(long program, long inventory, Roster roster) {
@@ -30,7 +30,7 @@ public class Rosters {
         }
     }
 
-    Rosters(ProgramStore store, InventoryStore inventory, MovedClusters moved) {
+    Rosters(ProgramStore store, InventoryStore inventory, MigratedClusterStore moved) {
         this.store = store;
         this.inventory = inventory;
         this.moved = moved;
@@ -59,12 +59,12 @@ public class Rosters {
 
     /** Builds the roster that the given program would have with the current inventory. */
     public Roster of(Program program) {
-        return Roster.of(program, subjects(moved.asPlanned(inventory.all()), program.paceOrUsual()));
+        return Roster.of(program, subjects(moved.asPlanned(inventory.listClusters()), program.paceOrUsual()));
     }
 
     /** Returns every cluster in the inventory, with durations estimated at the stored program's rates. */
     public List<Subject> fleet() {
-        return subjects(moved.asPlanned(inventory.all()), present().program().paceOrUsual());
+        return subjects(moved.asPlanned(inventory.listClusters()), present().program().paceOrUsual());
     }
 
     /** Returns the only member of a program that contains just the given cluster. */

@@ -14,8 +14,8 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Route;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -154,7 +154,7 @@ class AccessErrorsTest {
                 Optional.empty(),
                 Optional.of(new Access.Jmx(endpoint.port(), Optional.empty(), tls, Optional.empty())),
                 Optional.empty(),
-                new Route(tls, Map.of()));
+                new NodeRoute(tls, Map.of()));
         Datacenter one = new Datacenter(
                 "dc_old", "lab", "local", new CountedNodes(List.of(new CountedNodes.Group("r1", 1, Optional.empty()))));
         return new CassandraCluster(any.profile(), List.of(one), Optional.of(access), Optional.empty());

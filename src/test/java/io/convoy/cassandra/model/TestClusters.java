@@ -18,9 +18,9 @@ import io.convoy.inventory.model.NamedNodes;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.Cutover;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.Cutover;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.plan.model.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class TestClusters {
                 new ClusterProfile(new ClusterName("orders"), "5.0.9", standing, Optional.of(ByteSize.parse("3GiB"))),
                 datacenters,
                 access,
-                Optional.of(new Target(DatacenterMigration.STRATEGY, targets, Optional.of(Cutover.GATE))));
+                Optional.of(new MigrationTarget(DatacenterMigration.STRATEGY, targets, Optional.of(Cutover.GATE))));
     }
 
     public static TargetDatacenter target(int nodes, Optional<String> replaces) {

@@ -8,7 +8,7 @@ import io.convoy.cassandra.model.RingMaker;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -91,8 +91,8 @@ class ClientsInPlansTest {
 
     private static ChangePlan plan(RingMaker ring, Map<String, String> waivers, Optional<Duration> quiet) {
         CassandraCluster orders = TestClusters.orders();
-        Target usual = orders.target().orElseThrow();
-        Target target = new Target(
+        MigrationTarget usual = orders.target().orElseThrow();
+        MigrationTarget target = new MigrationTarget(
                         usual.strategy(),
                         usual.datacenters(),
                         usual.cutover(),
@@ -100,7 +100,7 @@ class ClientsInPlansTest {
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
-                        new Target.Clients(
+                        new MigrationTarget.ClientConstraints(
                                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), quiet))
                 .withWaivers(waivers);
         Cluster cluster =

@@ -16,7 +16,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.Node;
-import io.convoy.inventory.store.InventoryImports;
+import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Replication;
@@ -45,9 +45,9 @@ class FleetBench {
     private static final List<String> KEYSPACES =
             List.of("system_auth", "system_distributed", "system_traces", "orders", "customers", "archive");
 
-    private final InventoryImports imports;
+    private final InventoryImporter imports;
 
-    FleetBench(InventoryImports imports) {
+    FleetBench(InventoryImporter imports) {
         this.imports = imports;
     }
 
@@ -70,12 +70,12 @@ class FleetBench {
         Map<String, Duration> took = new TreeMap<>();
         byte[] file = file(fleet, copies).getBytes(UTF_8);
         long before = heap();
-        Fleet read = timed(took, "1 read", () -> new InventoryReader(LARGEST).read(file, ImportFormat.YAML, fleet));
+        Fleet read = timed(took, "1 read", () -> new InventoryReader(LARGEST).readFleet(file, ImportFormat.YAML, fleet));
         System.out.printf(
                 "%s: %d clusters, %d KiB of YAML, %d KiB in memory%n",
                 fleet, read.clusters().size(), file.length >> 10, (heap() - before) >> 10);
-        timed(took, "2 import", () -> imports.run(BENCH, ImportFormat.YAML, file, Optional.empty()));
-        timed(took, "3 again", () -> imports.run(BENCH, ImportFormat.YAML, file, Optional.empty()));
+        timed(took, "2 import", () -> imports.importFleet(BENCH, ImportFormat.YAML, file, Optional.empty()));
+        timed(took, "3 again", () -> imports.importFleet(BENCH, ImportFormat.YAML, file, Optional.empty()));
         long steps = timed(took, "4 plan", () -> plan(read));
         System.out.println(fleet + ": " + steps + " steps planned");
         return took;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.inventory.model.CassandraCluster;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.KeyspaceWish;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
 import io.convoy.inventory.model.TargetBuilder;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.CassandraStep.VerifyDatacenter;
@@ -21,7 +21,7 @@ class KeyspaceWishesTest {
 
     @Test
     void keyspacesThatComeFirstAreComparedBeforeTheOthersGetNewReplicas() {
-        ChangePlan plan = plan(new KeyspaceWish("shop", Optional.empty(), Optional.empty(), true));
+        ChangePlan plan = plan(new KeyspaceOptions("shop", Optional.empty(), Optional.empty(), true));
 
         assertThat(applied(plan, VerifyDatacenter.class))
                 .extracting(VerifyDatacenter::keyspaces)
@@ -36,7 +36,7 @@ class KeyspaceWishesTest {
 
     @Test
     void aKeyspaceGetsAsManyReplicasAndIsComparedAsMuchAsItsOwnersSay() {
-        ChangePlan plan = plan(new KeyspaceWish("billing", Optional.of(3), Optional.of(10), false));
+        ChangePlan plan = plan(new KeyspaceOptions("billing", Optional.of(3), Optional.of(10), false));
 
         assertThat(applied(plan, SetReplication.class))
                 .contains(new SetReplication("billing", TestClusters.perDatacenter("dc_old", 2, "dc_new", 3)));
@@ -47,7 +47,7 @@ class KeyspaceWishesTest {
 
     @Test
     void aKeyspaceThatIsNotThereBlocks() {
-        assertThat(plan(new KeyspaceWish("shopp", Optional.empty(), Optional.empty(), true))
+        assertThat(plan(new KeyspaceOptions("shopp", Optional.empty(), Optional.empty(), true))
                         .isBlocked())
                 .isTrue();
     }
@@ -60,9 +60,9 @@ class KeyspaceWishesTest {
                 .toList();
     }
 
-    private static ChangePlan plan(KeyspaceWish wish) {
+    private static ChangePlan plan(KeyspaceOptions wish) {
         CassandraCluster orders = TestClusters.orders();
-        Target wished = new TargetBuilder(orders.target().orElseThrow())
+        MigrationTarget wished = new TargetBuilder(orders.target().orElseThrow())
                 .keyspaces(List.of(wish))
                 .build();
         return new AddDatacenterPlan(TestClusters.POLICY)

@@ -273,7 +273,7 @@ class OrdinaryClusterPlanTest {
                 orders.profile(),
                 orders.datacenters(),
                 orders.access(),
-                orders.target().map(target -> target.with(choices)));
+                orders.target().map(target -> target.withProvisioning(choices)));
         return new AddDatacenterPlan(TestClusters.POLICY).of("lab", cluster, Optional.of(ring.made()));
     }
 

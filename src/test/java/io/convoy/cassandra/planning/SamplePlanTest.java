@@ -66,6 +66,6 @@ class SamplePlanTest {
 
     private static Fleet demo() throws IOException {
         byte[] file = Files.readAllBytes(Path.of("inventory", "demo.yaml"));
-        return new InventoryReader(ByteSize.parse("1MiB")).read(file, ImportFormat.YAML, Fleet.DEFAULT_NAME);
+        return new InventoryReader(ByteSize.parse("1MiB")).readFleet(file, ImportFormat.YAML, Fleet.DEFAULT_NAME);
     }
 }

@@ -8,7 +8,7 @@ import io.convoy.cassandra.model.Member;
 import io.convoy.cassandra.model.ReplicationModel;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.ring.Topology;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;

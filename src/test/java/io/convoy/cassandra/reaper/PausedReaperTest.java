@@ -13,8 +13,8 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.Route;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.MigrationTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ class PausedReaperTest {
             PausedReaper paused = new PausedReaper(leases, rig.links());
             Reaper old = paused.of(before).orElseThrow();
             paused.pause(before, RUN, old, old.cluster("My Shop").orElseThrow());
-            Target target = new Target(
+            MigrationTarget target = new MigrationTarget(
                     "move",
                     List.of(),
                     Optional.empty(),
@@ -80,7 +80,7 @@ class PausedReaperTest {
                     Optional.empty(),
                     List.of(),
                     before.access(),
-                    Target.Clients.UNKNOWN);
+                    MigrationTarget.ClientConstraints.UNKNOWN);
             Cluster after = new CassandraCluster(
                     before.profile(), before.datacenters(), cluster("env:WRONG").access(), Optional.of(target));
 
@@ -114,7 +114,7 @@ class PausedReaperTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Route.PLAIN,
+                NodeRoute.DIRECT,
                 Optional.empty(),
                 Optional.of(new Access.Reaper(server.url(), Optional.of(new SecretReference(credentials)))));
         return new CassandraCluster(orders.profile(), orders.datacenters(), Optional.of(access), orders.target());

@@ -57,9 +57,9 @@ class CassandraDiscoveryIT {
             assertThat(datacenter.layout().nodeCount())
                     .isEqualTo(source.addresses().size());
         });
-        String yaml = InventoryExport.yaml(new Fleet("found", List.of(found)));
+        String yaml = InventoryExport.toYaml(new Fleet("found", List.of(found)));
         InventoryReader reader = new InventoryReader(ByteSize.parse("1MiB"));
-        assertThat(reader.read(yaml.getBytes(UTF_8), ImportFormat.YAML, "").clusters())
+        assertThat(reader.readFleet(yaml.getBytes(UTF_8), ImportFormat.YAML, "").clusters())
                 .containsExactly(found);
     }
 

@@ -27,8 +27,8 @@ import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.model.Kind;
-import io.convoy.inventory.model.Target;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.lab.nodes.DatacenterLayout;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
@@ -145,9 +145,9 @@ class SecuredClusterIT {
     private static void assertReached(Endpoint door) {
         Cluster found = discover(door, KEYS);
 
-        String yaml = InventoryExport.yaml(new Fleet("found", List.of(found)));
+        String yaml = InventoryExport.toYaml(new Fleet("found", List.of(found)));
         assertThat(new InventoryReader(ByteSize.parse("1MiB"))
-                        .read(yaml.getBytes(UTF_8), ImportFormat.YAML, "")
+                        .readFleet(yaml.getBytes(UTF_8), ImportFormat.YAML, "")
                         .clusters())
                 .containsExactly(found);
         assertThat(found.profile().dataSize()).as("told by JMX").isPresent();
@@ -238,7 +238,7 @@ class SecuredClusterIT {
     }
 
     private static Cluster discover(Endpoint door, Map<String, String> keys) {
-        Access way = AccessReader.read(door, Kind.CASSANDRA, keys);
+        Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
         try (MoveRig rig = new MoveRig(DiscoveredCluster.unknown(way), SECRETS, Map.of("relay", RELAY))) {
             return new CassandraDiscovery(rig.links()).discover(way);
         }
@@ -249,7 +249,7 @@ class SecuredClusterIT {
     }
 
     private static String jmxComplaint(Endpoint door, Map<String, String> keys) {
-        Access way = AccessReader.read(door, Kind.CASSANDRA, keys);
+        Access way = AccessReader.read(door, ClusterKind.CASSANDRA, keys);
         try (MoveRig rig = new MoveRig(DiscoveredCluster.unknown(way), SECRETS, Map.of())) {
             return String.valueOf(
                     catchThrowable(() -> rig.link().jmx(door.host()).operationMode())
@@ -274,7 +274,7 @@ class SecuredClusterIT {
                 found.profile(),
                 found.datacenters(),
                 found.access(),
-                Optional.of(new Target(
+                Optional.of(new MigrationTarget(
                         "cassandra-add-datacenter",
                         List.of(TestClusters.target(1, Optional.of("dc_old"))),
                         Optional.empty())));

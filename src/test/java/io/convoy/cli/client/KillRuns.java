@@ -170,7 +170,7 @@ public final class KillRuns implements AutoCloseable {
         Fleet fleet = new Fleet(
                 "kill-" + UUID.randomUUID().toString().substring(0, 8),
                 names.stream().map(TestClusters::moving).toList());
-        String file = InventoryExport.yaml(fleet).replace("10.0.", "127.0.");
+        String file = InventoryExport.toYaml(fleet).replace("10.0.", "127.0.");
         convoy.postBytes("/inventory/imports?format=yaml&dryRun=false", file.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -37,7 +37,7 @@ import io.convoy.hooks.subscriptions.HookSubscription;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.store.InventoryImports;
+import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.Webhook;
@@ -87,7 +87,7 @@ class WebhookRunTest {
     InventoryStore inventory;
 
     @Inject
-    InventoryImports imports;
+    InventoryImporter imports;
 
     @Inject
     StepHandlers handlers;
@@ -293,8 +293,8 @@ class WebhookRunTest {
 
     private ClusterName imported() {
         String name = "asked-" + UUID.randomUUID().toString().substring(0, 8);
-        String file = InventoryExport.yaml(new Fleet(name, List.of(TestClusters.moving(name))));
-        imports.run(ANN, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
+        String file = InventoryExport.toYaml(new Fleet(name, List.of(TestClusters.moving(name))));
+        imports.importFleet(ANN, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
         return new ClusterName(name);
     }
 

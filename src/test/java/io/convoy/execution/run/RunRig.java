@@ -30,7 +30,7 @@ import io.convoy.history.rules.HistoryCheck;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.store.InventoryImports;
+import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
@@ -100,7 +100,7 @@ public final class RunRig {
         private final NoteStore notes;
         private final RunGuards guards;
         private final InventoryStore inventory;
-        private final InventoryImports imports;
+        private final InventoryImporter imports;
         private final AuditLog audit;
         private final ShiftedClock clock;
 
@@ -110,7 +110,7 @@ public final class RunRig {
                 NoteStore notes,
                 RunGuards guards,
                 InventoryStore inventory,
-                InventoryImports imports,
+                InventoryImporter imports,
                 AuditLog audit,
                 ShiftedClock clock) {
             this.store = store;
@@ -126,8 +126,8 @@ public final class RunRig {
         /** Imports a new cluster and starts a run for it. */
         public RunRig begin(Function<ClusterName, ChangePlan> planned) {
             String name = "run-" + UUID.randomUUID().toString().substring(0, 8);
-            String file = InventoryExport.yaml(new Fleet(name, List.of(TestClusters.moving(name))));
-            imports.run(ANN, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
+            String file = InventoryExport.toYaml(new Fleet(name, List.of(TestClusters.moving(name))));
+            imports.importFleet(ANN, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
             ClusterName cluster = new ClusterName(name);
             return new RunRig(this, cluster, planned.apply(cluster));
         }

@@ -162,12 +162,12 @@ class CsvMistakesTest {
                 Summe;;;;;;;3;1,5TiB
                 """;
 
-        InventoryReader.Reading reading = new InventoryReader(ByteSize.parse("1MiB"))
-                .reading(table.getBytes(java.nio.charset.StandardCharsets.UTF_8), ImportFormat.CSV, "eu");
+        InventoryReader.ReadResult reading = new InventoryReader(ByteSize.parse("1MiB"))
+                .readWithReport(table.getBytes(java.nio.charset.StandardCharsets.UTF_8), ImportFormat.CSV, "eu");
 
         assertThat(reading.fleet().clusters()).hasSize(1);
         assertThat(reading.fleet().clusters().get(0).dataSize()).contains(ByteSize.parse("1.5TiB"));
-        assertThat(reading.leftOut()).containsExactly("line 3: this row is a total");
+        assertThat(reading.ignoredItems()).containsExactly("line 3: this row is a total");
     }
 
     @Test

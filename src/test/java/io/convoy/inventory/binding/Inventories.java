@@ -23,7 +23,7 @@ public final class Inventories {
     public static Cluster readCluster(String keys) {
         byte[] file = (HEAD + keys.indent(4)).getBytes(StandardCharsets.UTF_8);
         return new InventoryReader(new ByteSize(1 << 20))
-                .reading(Sources.of(file, ImportFormat.YAML), "acme")
+                .readWithReport(ImportSources.of(file, ImportFormat.YAML), "acme")
                 .fleet()
                 .clusters()
                 .get(0);

@@ -87,10 +87,10 @@ final class LargestFiles {
     }
 
     private static String outcome(byte[] file) {
-        Sources sources = new Sources(List.of(new SourceFile("", file)), Optional.empty(), Optional.empty());
+        ImportSources sources = new ImportSources(List.of(new SourceFile("", file)), Optional.empty(), Optional.empty());
         try {
-            return InventoryExport.yaml(new InventoryReader(new ByteSize(LONGEST))
-                                    .reading(sources, "x")
+            return InventoryExport.toYaml(new InventoryReader(new ByteSize(LONGEST))
+                                    .readWithReport(sources, "x")
                                     .fleet())
                             .length()
                     + " letters";

@@ -50,7 +50,7 @@ class SampleSourcesTest {
             compose.yaml         | a Compose file                     | shop cassandra 4.1.10 unknown/unknown 2
             """)
     void aSampleIsKnownByItsContent(String file, String format, String clusters) throws IOException {
-        InventoryReader.Reading reading = read(List.of(file), mappingOf(file));
+        InventoryReader.ReadResult reading = read(List.of(file), mappingOf(file));
 
         assertThat(reading.report().recognisedAs()).containsExactly(format);
         assertThat(reading.fleet().clusters().stream()
@@ -87,7 +87,7 @@ class SampleSourcesTest {
             assertThat(samples.map(sample -> String.valueOf(sample.getFileName())))
                     .allMatch(sample -> documentation.contains("samples/" + sample));
         }
-        assertThat(Arrays.stream(ImportFormat.values()).map(ImportFormat::word))
+        assertThat(Arrays.stream(ImportFormat.values()).map(ImportFormat::parameterValue))
                 .allMatch(word -> documentation.contains("`" + word + "`"));
     }
 
@@ -100,10 +100,10 @@ class SampleSourcesTest {
         };
     }
 
-    static InventoryReader.Reading read(List<String> files, Optional<String> mapping) {
+    static InventoryReader.ReadResult read(List<String> files, Optional<String> mapping) {
         return new InventoryReader(ByteSize.parse("1MiB"))
-                .reading(
-                        new Sources(
+                .readWithReport(
+                        new ImportSources(
                                 files.stream().map(SampleSourcesTest::file).toList(),
                                 Optional.empty(),
                                 mapping.map(SampleSourcesTest::file)),

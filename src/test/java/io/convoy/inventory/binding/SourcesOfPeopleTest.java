@@ -67,14 +67,14 @@ class SourcesOfPeopleTest {
     }
 
     private static void checkClusters(Example example) {
-        InventoryReader.Reading reading = read(example);
+        InventoryReader.ReadResult reading = read(example);
 
         assertThat(reading.fleet().clusters())
                 .extracting(SourcesOfPeopleTest::sketch)
                 .containsExactlyInAnyOrderElementsOf(example.lines("clusters"));
         List<String> said = Stream.of(
                         reading.report().guessed(),
-                        reading.report().left(),
+                        reading.report().ignored(),
                         reading.report().questions())
                 .flatMap(List::stream)
                 .toList();
@@ -87,9 +87,9 @@ class SourcesOfPeopleTest {
                 + cluster.dataSize().map(size -> " " + size).orElse("");
     }
 
-    private static InventoryReader.Reading read(Example example) {
+    private static InventoryReader.ReadResult read(Example example) {
         SourceFile file = new SourceFile("", example.file().getBytes(UTF_8));
         return new InventoryReader(ByteSize.parse("1MiB"))
-                .reading(new Sources(List.of(file), Optional.empty(), Optional.empty()), "fleet");
+                .readWithReport(new ImportSources(List.of(file), Optional.empty(), Optional.empty()), "fleet");
     }
 }

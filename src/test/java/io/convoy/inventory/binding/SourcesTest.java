@@ -40,7 +40,7 @@ class SourcesTest {
 
     @Test
     void filesThatTellOfTheSameNodesAreOneCluster() {
-        InventoryReader.Reading reading = read(file("status.txt", STATUS), file("hosts.csv", HOSTS));
+        InventoryReader.ReadResult reading = read(file("status.txt", STATUS), file("hosts.csv", HOSTS));
 
         Cluster orders = reading.fleet().clusters().get(0);
         assertThat(reading.fleet().clusters()).hasSize(1);
@@ -57,16 +57,16 @@ class SourcesTest {
 
     @Test
     void theNameOfAFileIsAGuessThatReplacesNoStoredEnvironment() {
-        InventoryReader.Reading guessed = read(file("dev-team.csv", HOSTS));
+        InventoryReader.ReadResult guessed = read(file("dev-team.csv", HOSTS));
         String header = HOSTS.replace("cluster,", "environment,cluster,");
-        InventoryReader.Reading said = read(file("dev-team.csv", header.replace("orders,", "production,orders,")));
+        InventoryReader.ReadResult said = read(file("dev-team.csv", header.replace("orders,", "production,orders,")));
 
         assertThat(guessed.fleet().clusters())
                 .extracting(Cluster::environment)
                 .containsExactly(Environment.DEVELOPMENT);
-        assertThat(guessed.withEnvironment()).isEmpty();
+        assertThat(guessed.clustersWithEnvironment()).isEmpty();
         assertThat(said.fleet().clusters()).extracting(Cluster::environment).containsExactly(Environment.PRODUCTION);
-        assertThat(said.withEnvironment()).containsExactly("orders");
+        assertThat(said.clustersWithEnvironment()).containsExactly("orders");
     }
 
     @Test
@@ -98,7 +98,7 @@ class SourcesTest {
 
     @Test
     void aPlaybookOfConfluentTellsTheVersionOfKafka() {
-        InventoryReader.Reading reading = read(file("", """
+        InventoryReader.ReadResult reading = read(file("", """
                 kafka_broker:
                   vars: {confluent_package_version: 7.6.1}
                   hosts: {k1: {rack: a}, k2: {rack: b}}
@@ -116,7 +116,7 @@ class SourcesTest {
 
     @Test
     void filesOfVariablesAreForTheGroupOrTheHostThatTheyAreCalledAs() {
-        InventoryReader.Reading reading = read(
+        InventoryReader.ReadResult reading = read(
                 file("hosts", "[cassandra]\ncass-1\ncass-2\n"),
                 file("cassandra.yml", "cassandra_version: 4.1.3\ncassandra_cluster_name: orders\ncassandra_rack: r1\n"),
                 file("cass-2.yml", "cassandra_rack: r2\n"));
@@ -165,11 +165,11 @@ class SourcesTest {
 
     @Test
     void machinesThatHaveGoneAreNoNodes() {
-        InventoryReader.Reading reading = read(
+        InventoryReader.ReadResult reading = read(
                 file("", machines("cassandra-orders-1 10.0.0.1 running", "cassandra-orders-2 10.0.0.2 terminated")));
 
         assertThat(reading.fleet().clusters().get(0).nodeCount()).isEqualTo(1);
-        assertThat(reading.report().left()).containsExactly("line 1: an instance that was terminated");
+        assertThat(reading.report().ignored()).containsExactly("line 1: an instance that was terminated");
     }
 
     @Test
@@ -270,7 +270,7 @@ class SourcesTest {
     @Test
     void aFormatThatTheContentBeliesIsRefused() {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> new InventoryReader(ByteSize.parse("1MiB"))
-                .read(STATUS.getBytes(UTF_8), ImportFormat.TERRAFORM, "x"));
+                .readFleet(STATUS.getBytes(UTF_8), ImportFormat.TERRAFORM, "x"));
 
         assertThat(refusal.problems().get(0).message())
                 .isEqualTo("This is not a state of Terraform but what nodetool prints: leave the format out");
@@ -281,7 +281,7 @@ class SourcesTest {
         String table = HOSTS.replace("address\n", "address,city\n").replaceAll("(10.0.0.\\d)", "$1,M\u00fcnchen");
 
         for (byte[] content : List.of(table.getBytes(ISO_8859_1), table.getBytes(UTF_16LE))) {
-            InventoryReader.Reading reading = read(new SourceFile("", content));
+            InventoryReader.ReadResult reading = read(new SourceFile("", content));
 
             assertThat(reading.fleet().clusters().get(0).labels()).containsEntry("city", "M\u00fcnchen");
             assertThat(reading.report().guessed()).anyMatch(guess -> guess.contains("is not UTF-8 and was read as"));
@@ -292,9 +292,9 @@ class SourcesTest {
         return new SourceFile(name, text.getBytes(UTF_8));
     }
 
-    private static InventoryReader.Reading read(SourceFile... files) {
+    private static InventoryReader.ReadResult read(SourceFile... files) {
         return new InventoryReader(ByteSize.parse("1MiB"))
-                .reading(new Sources(List.of(files), Optional.empty(), Optional.empty()), "fleet");
+                .readWithReport(new ImportSources(List.of(files), Optional.empty(), Optional.empty()), "fleet");
     }
 
     private static Refusal refusal(SourceFile... files) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.binding.InventoryReader.Reading;
+import io.convoy.inventory.binding.InventoryReader.ReadResult;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Environment;
@@ -43,10 +43,10 @@ class TableFormsTest {
         String dressed = "All clusters, as of today\n\n" + TABLE.replace("clicks", header() + "\nclicks")
                 + "\nexported by Ann on 1 December\n,,,,,,,9,2TiB\n";
 
-        Reading reading = read(dressed);
+        ReadResult reading = read(dressed);
 
         assertThat(reading.fleet()).isEqualTo(read(TABLE).fleet());
-        assertThat(reading.report().left())
+        assertThat(reading.report().ignored())
                 .containsExactlyInAnyOrder(
                         "line 1: this row stands above the header",
                         "line 5: this row repeats the header",
@@ -124,7 +124,7 @@ class TableFormsTest {
 
     @Test
     void theWordsOfPeopleAreTakenForThoseOfInventories() {
-        Reading reading = read(TABLE.replace("version,", "version,environment,")
+        ReadResult reading = read(TABLE.replace("version,", "version,environment,")
                 .replace("4.1.10,", "v4.1.10,PROD,")
                 .replace("3.9.2,", "3.9.2,uat,")
                 .replace("cassandra", "Apache Cassandra")
@@ -151,7 +151,7 @@ class TableFormsTest {
             workbook = Objects.requireNonNull(file).readAllBytes();
         }
 
-        Reading reading = new InventoryReader(ByteSize.parse("1MiB")).reading(workbook, ImportFormat.XLSX, "fleet");
+        ReadResult reading = new InventoryReader(ByteSize.parse("1MiB")).readWithReport(workbook, ImportFormat.XLSX, "fleet");
 
         assertThat(reading.fleet().clusters())
                 .extracting(cluster ->
@@ -169,7 +169,7 @@ class TableFormsTest {
 
         String proposed = refusal.detail().substring(refusal.detail().indexOf("apiVersion"));
         assertThat(proposed).contains("to be completed: provider\n");
-        Reading reading = read(table, Optional.of(proposed.replace("values: {}", "values: {provider: aws}")));
+        ReadResult reading = read(table, Optional.of(proposed.replace("values: {}", "values: {provider: aws}")));
         assertThat(reading.fleet().clusters())
                 .extracting(SampleSourcesTest::sketch)
                 .containsExactly("orders-production cassandra 4.1.10 aws/eu-central-1 3");
@@ -212,20 +212,20 @@ class TableFormsTest {
                 values: {provider: aws, region: us-east-1, datacenter: dc1}
                 """;
 
-        Reading reading = read(table.getBytes(UTF_8), Optional.of(mapping));
+        ReadResult reading = read(table.getBytes(UTF_8), Optional.of(mapping));
 
         assertThat(reading.fleet().clusters())
                 .extracting(cluster -> cluster.name().value())
                 .containsExactlyInAnyOrder("count-service", "carts");
-        assertThat(reading.report().left()).containsExactly("line 4: this row is a total");
+        assertThat(reading.report().ignored()).containsExactly("line 4: this row is a total");
     }
 
     @Test
     void aHeadingIsAGuessThatReplacesNoStoredEnvironment() {
-        Reading reading = read("Exported by the dev team\n\n" + TABLE);
+        ReadResult reading = read("Exported by the dev team\n\n" + TABLE);
 
         assertThat(reading.fleet().clusters()).extracting(Cluster::environment).containsOnly(Environment.DEVELOPMENT);
-        assertThat(reading.withEnvironment()).isEmpty();
+        assertThat(reading.clustersWithEnvironment()).isEmpty();
     }
 
     @Test
@@ -244,14 +244,14 @@ class TableFormsTest {
         return TABLE.lines().findFirst().orElseThrow();
     }
 
-    private static Reading read(String table) {
-        return new InventoryReader(ByteSize.parse("1MiB")).reading(table.getBytes(UTF_8), ImportFormat.CSV, "fleet");
+    private static ReadResult read(String table) {
+        return new InventoryReader(ByteSize.parse("1MiB")).readWithReport(table.getBytes(UTF_8), ImportFormat.CSV, "fleet");
     }
 
-    private static Reading read(byte[] table, Optional<String> mapping) {
+    private static ReadResult read(byte[] table, Optional<String> mapping) {
         return new InventoryReader(ByteSize.parse("1MiB"))
-                .reading(
-                        new Sources(
+                .readWithReport(
+                        new ImportSources(
                                 List.of(new SourceFile("", table)),
                                 Optional.empty(),
                                 mapping.map(text -> new SourceFile("mapping", text.getBytes(UTF_8)))),

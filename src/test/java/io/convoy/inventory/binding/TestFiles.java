@@ -30,7 +30,7 @@ public final class TestFiles {
     }
 
     public static Fleet fleet(String text, ImportFormat format) {
-        return READER.read(text.getBytes(StandardCharsets.UTF_8), format, Fleet.DEFAULT_NAME);
+        return READER.readFleet(text.getBytes(StandardCharsets.UTF_8), format, Fleet.DEFAULT_NAME);
     }
 
     /** Returns the file's problems as {@code line:column pointer message}. The list is empty if the file is valid. */
@@ -39,7 +39,7 @@ public final class TestFiles {
     }
 
     public static List<String> problems(byte[] file, ImportFormat format) {
-        Refusal refusal = catchThrowableOfType(Refusal.class, () -> READER.read(file, format, Fleet.DEFAULT_NAME));
+        Refusal refusal = catchThrowableOfType(Refusal.class, () -> READER.readFleet(file, format, Fleet.DEFAULT_NAME));
         return refusal == null
                 ? List.of()
                 : refusal.problems().stream().map(TestFiles::spelled).toList();

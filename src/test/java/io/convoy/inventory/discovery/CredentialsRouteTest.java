@@ -26,15 +26,15 @@ class CredentialsRouteTest {
     private static final SecretReference ORDERS = new SecretReference("env:ORDERS_CQL");
     private static final SecretReference ORDERS_JMX = new SecretReference("env:ORDERS_JMX");
 
-    private final CredentialsRoute usual = new CredentialsRoute(List.of());
+    private final CredentialsPolicy usual = new CredentialsPolicy(List.of());
 
     @Test
     void aDiscoverySendsCredentialsIntoThePrivateNetworkOnly() {
-        assertThat(usual.objection(at("10.2.0.1"), ORDERS, List.of())).isEmpty();
-        assertThat(usual.objection(at("127.0.0.1"), ORDERS, List.of())).isEmpty();
-        assertThat(usual.objection(at("fd00::1"), ORDERS, List.of())).isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.1"), ORDERS, List.of())).isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("127.0.0.1"), ORDERS, List.of())).isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("fd00::1"), ORDERS, List.of())).isEmpty();
         for (String foreign : List.of("203.0.113.9", "169.254.169.254", "172.32.0.1", "2001:db8::1")) {
-            assertThat(usual.objection(at(foreign), ORDERS, List.of()))
+            assertThat(usual.findDiscoveryObjection(at(foreign), ORDERS, List.of()))
                     .hasValueSatisfying(why -> assertThat(why).contains("convoy.secrets.addresses"));
         }
     }
@@ -43,22 +43,22 @@ class CredentialsRouteTest {
     void aKnownClustersCredentialsGoToNobodyElse() {
         List<Cluster> known = List.of(withCredentials("10.2.0.1"));
 
-        assertThat(usual.objection(at("10.2.0.1"), ORDERS, known)).isEmpty();
-        assertThat(usual.objection(at("10.2.0.66"), ORDERS, known)).isPresent();
-        assertThat(usual.objection(at("10.2.0.66"), ORDERS_JMX, known)).isPresent();
-        assertThat(usual.objection(at("10.2.0.66"), new SecretReference("env:OTHER_CQL"), known))
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.1"), ORDERS, known)).isEmpty();
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), ORDERS, known)).isPresent();
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), ORDERS_JMX, known)).isPresent();
+        assertThat(usual.findDiscoveryObjection(at("10.2.0.66"), new SecretReference("env:OTHER_CQL"), known))
                 .isEmpty();
     }
 
     @Test
     void anAdministratorsRangesHoldForEveryCluster() {
-        CredentialsRoute narrow = new CredentialsRoute(List.of(AddressRange.parse("203.0.113.0/28")));
+        CredentialsPolicy narrow = new CredentialsPolicy(List.of(AddressRange.parse("203.0.113.0/28")));
 
-        assertThat(narrow.objection(at("203.0.113.15"), ORDERS, List.of(withCredentials("10.2.0.1"))))
+        assertThat(narrow.findDiscoveryObjection(at("203.0.113.15"), ORDERS, List.of(withCredentials("10.2.0.1"))))
                 .isEmpty();
-        assertThat(narrow.objection("203.0.113.16")).isPresent();
-        assertThat(narrow.objection("10.2.0.1")).isPresent();
-        assertThat(usual.objection("203.0.113.16")).isEmpty();
+        assertThat(narrow.findObjection("203.0.113.16")).isPresent();
+        assertThat(narrow.findObjection("10.2.0.1")).isPresent();
+        assertThat(usual.findObjection("203.0.113.16")).isEmpty();
     }
 
     @Test
@@ -68,18 +68,18 @@ class CredentialsRouteTest {
         Fleet moved = new Fleet("x", List.of(withCredentials("10.2.0.66")));
         Fleet foreign = new Fleet("x", List.of(withCredentials("203.0.113.9")));
 
-        assertThat(ImportedLogins.check(same, List.of(), usual, cluster -> false))
+        assertThat(ImportCredentialsCheck.findViolation(same, List.of(), usual, cluster -> false))
                 .isPresent();
-        CredentialsRoute named = new CredentialsRoute(List.of(AddressRange.parse("10.2.0.0/16")));
-        assertThat(ImportedLogins.check(moved, List.of(orders), named, cluster -> false))
+        CredentialsPolicy named = new CredentialsPolicy(List.of(AddressRange.parse("10.2.0.0/16")));
+        assertThat(ImportCredentialsCheck.findViolation(moved, List.of(orders), named, cluster -> false))
                 .isEmpty();
-        assertThat(ImportedLogins.check(same, List.of(orders), usual, cluster -> false))
+        assertThat(ImportCredentialsCheck.findViolation(same, List.of(orders), usual, cluster -> false))
                 .isEmpty();
-        assertThat(ImportedLogins.check(moved, List.of(orders), usual, cluster -> false))
+        assertThat(ImportCredentialsCheck.findViolation(moved, List.of(orders), usual, cluster -> false))
                 .hasValueSatisfying(refusal -> assertThat(refusal.detail()).contains("'orders'", "administrator"));
-        assertThat(ImportedLogins.check(foreign, List.of(), usual, cluster -> false))
+        assertThat(ImportCredentialsCheck.findViolation(foreign, List.of(), usual, cluster -> false))
                 .isPresent();
-        assertThat(ImportedLogins.check(foreign, foreign.clusters(), usual, cluster -> false))
+        assertThat(ImportCredentialsCheck.findViolation(foreign, foreign.clusters(), usual, cluster -> false))
                 .as("an administrator has imported it")
                 .isEmpty();
     }
@@ -87,8 +87,8 @@ class CredentialsRouteTest {
     @Test
     void aCloudsMetadataServiceIsKnownAlsoInsideThePrivateNetwork() {
         assertThat(List.of("169.254.169.254", "100.100.100.200", "fd00:ec2::254"))
-                .allMatch(CredentialsRoute::isOfCloud);
-        assertThat(List.of("10.2.0.1", "127.0.0.1")).noneMatch(CredentialsRoute::isOfCloud);
+                .allMatch(CredentialsPolicy::isMetadataService);
+        assertThat(List.of("10.2.0.1", "127.0.0.1")).noneMatch(CredentialsPolicy::isMetadataService);
     }
 
     @Test

@@ -42,7 +42,7 @@ class ControllersTest {
                 .extracting(Node::name)
                 .containsExactly(
                         "clicks-use1-controllers-a-1", "clicks-use1-controllers-b-1", "clicks-use1-controllers-b-2");
-        assertThat(ClusterDocument.of(cluster).cluster()).isEqualTo(cluster);
+        assertThat(ClusterDocument.of(cluster).toCluster()).isEqualTo(cluster);
     }
 
     @Test
@@ -56,7 +56,7 @@ class ControllersTest {
 
     private static Cluster read(String kind) {
         return new InventoryReader(ByteSize.parse("1MiB"))
-                .read(CLUSTER.formatted(kind).getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, "acme")
+                .readFleet(CLUSTER.formatted(kind).getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, "acme")
                 .clusters()
                 .get(0);
     }

@@ -27,7 +27,7 @@ class JsonChangeTest {
     }
 
     private static List<JsonChange> between(String before, String after) {
-        return JsonChange.between(tree(before), tree(after), JsonChange::members);
+        return JsonChange.between(tree(before), tree(after), JsonChange::findObjectMembers);
     }
 
     private static JsonNode tree(String json) {

@@ -21,7 +21,7 @@ class FileLimitsTest {
     void aFileLargerThanAllowedIsRefusedBeforeItIsRead(ImportFormat format) {
         InventoryReader reader = new InventoryReader(ByteSize.parse("1KiB"));
 
-        assertThatThrownBy(() -> reader.read(new byte[1025], format, "default"))
+        assertThatThrownBy(() -> reader.readFleet(new byte[1025], format, "default"))
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.kind()).isEqualTo(Refusal.Kind.TOO_LARGE))
                 .hasMessageContaining("1025 bytes")
@@ -90,6 +90,6 @@ class FileLimitsTest {
     void aFileFullOfMistakesGetsAnAnswerThatEnds() {
         String file = "apiVersion: convoy/v1\nkind: Inventory\nfleet: acme\nclusters:\n" + "  - {x: 1}\n".repeat(5000);
 
-        assertThat(TestFiles.problems(file, ImportFormat.YAML)).hasSize(Problems.MOST_LISTED);
+        assertThat(TestFiles.problems(file, ImportFormat.YAML)).hasSize(ProblemCollector.MAX_LISTED);
     }
 }

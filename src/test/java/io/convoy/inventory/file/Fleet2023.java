@@ -49,7 +49,7 @@ public final class Fleet2023 {
             clusters.addAll(KafkaClusters2023.clusters(suffix));
         }
         tree.put("clusters", clusters);
-        return HEADING + YamlText.of(tree);
+        return HEADING + YamlWriter.write(tree);
     }
 
     private static Map<String, Object> defaults() {

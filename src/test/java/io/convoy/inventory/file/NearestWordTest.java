@@ -11,22 +11,22 @@ class NearestWordTest {
 
     @Test
     void slipsOfTheKeyboardAreUnderstood() {
-        assertThat(NearestWord.to("enviroment", KNOWN)).contains("environment");
-        assertThat(NearestWord.to("NODESIZE", KNOWN)).contains("nodeSize");
-        assertThat(NearestWord.to("naem", KNOWN)).contains("name");
-        assertThat(NearestWord.to("node", KNOWN)).contains("nodes");
+        assertThat(NearestWord.find("enviroment", KNOWN)).contains("environment");
+        assertThat(NearestWord.find("NODESIZE", KNOWN)).contains("nodeSize");
+        assertThat(NearestWord.find("naem", KNOWN)).contains("name");
+        assertThat(NearestWord.find("node", KNOWN)).contains("nodes");
     }
 
     @Test
     void anotherWordIsNotTakenForASlip() {
-        assertThat(NearestWord.to("colour", KNOWN)).isEmpty();
-        assertThat(NearestWord.to("x".repeat(100_000), KNOWN)).isEmpty();
+        assertThat(NearestWord.find("colour", KNOWN)).isEmpty();
+        assertThat(NearestWord.find("x".repeat(100_000), KNOWN)).isEmpty();
     }
 
     @Test
     void distanceCountsSwapsAsOne() {
-        assertThat(NearestWord.distance("verison", "version")).isEqualTo(1);
-        assertThat(NearestWord.distance("", "abc")).isEqualTo(3);
-        assertThat(NearestWord.distance("kitten", "sitting")).isEqualTo(3);
+        assertThat(NearestWord.editDistance("verison", "version")).isEqualTo(1);
+        assertThat(NearestWord.editDistance("", "abc")).isEqualTo(3);
+        assertThat(NearestWord.editDistance("kitten", "sitting")).isEqualTo(3);
     }
 }

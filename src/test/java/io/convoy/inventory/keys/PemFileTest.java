@@ -33,14 +33,14 @@ class PemFileTest {
         Key key = made.getKey("node", PASSWORD);
         String certificate = block("CERTIFICATE", made.getCertificate("node").getEncoded());
 
-        KeyStore trust = new PemFile("For orders\n" + certificate + certificate).store(new char[0]);
+        KeyStore trust = new PemFile("For orders\n" + certificate + certificate).toKeyStore(new char[0]);
         assertThat(trust.size()).isEqualTo(2);
-        KeyStore own = new PemFile(block("PRIVATE KEY", key.getEncoded()) + certificate).store(new char[0]);
+        KeyStore own = new PemFile(block("PRIVATE KEY", key.getEncoded()) + certificate).toKeyStore(new char[0]);
         assertThat(own.getKey("key", new char[0])).isEqualTo(key);
         assertThat(own.getCertificateChain("key")).containsExactly(made.getCertificate("node"));
-        KeyStore encrypted = new PemFile(ENCRYPTED + certificate).store(PASSWORD);
+        KeyStore encrypted = new PemFile(ENCRYPTED + certificate).toKeyStore(PASSWORD);
         assertThat(encrypted.getKey("key", PASSWORD).getAlgorithm()).isEqualTo("EC");
-        assertThatThrownBy(() -> new PemFile(block("RSA PRIVATE KEY", new byte[9])).store(PASSWORD))
+        assertThatThrownBy(() -> new PemFile(block("RSA PRIVATE KEY", new byte[9])).toKeyStore(PASSWORD))
                 .hasMessageContaining("openssl pkcs8 -topk8");
     }
 

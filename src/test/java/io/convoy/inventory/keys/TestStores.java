@@ -2,7 +2,7 @@ package io.convoy.inventory.keys;
 
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.KafkaSecurity.Store;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

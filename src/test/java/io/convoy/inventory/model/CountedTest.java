@@ -8,8 +8,8 @@ class CountedTest {
 
     @Test
     void oneOfThemIsNotSeveral() {
-        assertThat(Counted.of(0, "node")).isEqualTo("0 nodes");
-        assertThat(Counted.of(1, "node")).isEqualTo("1 node");
-        assertThat(Counted.of(2, "entry", "entries")).isEqualTo("2 entries");
+        assertThat(Plurals.format(0, "node")).isEqualTo("0 nodes");
+        assertThat(Plurals.format(1, "node")).isEqualTo("1 node");
+        assertThat(Plurals.format(2, "entry", "entries")).isEqualTo("2 entries");
     }
 }

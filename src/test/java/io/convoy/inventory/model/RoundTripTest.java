@@ -12,7 +12,7 @@ import io.convoy.inventory.file.Fleet2023;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
-import io.convoy.inventory.model.Target.Cutover;
+import io.convoy.inventory.model.MigrationTarget.Cutover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -29,9 +29,9 @@ class RoundTripTest {
     void theFleetOf2023SurvivesYamlAndJson() throws IOException {
         Fleet fleet = TestFiles.fleet(Files.readString(Fleet2023.FILE), ImportFormat.YAML);
 
-        assertThat(TestFiles.fleet(InventoryExport.yaml(fleet), ImportFormat.YAML))
+        assertThat(TestFiles.fleet(InventoryExport.toYaml(fleet), ImportFormat.YAML))
                 .isEqualTo(fleet);
-        assertThat(TestFiles.fleet(InventoryExport.json(fleet), ImportFormat.JSON))
+        assertThat(TestFiles.fleet(InventoryExport.toJson(fleet), ImportFormat.JSON))
                 .isEqualTo(fleet);
     }
 
@@ -39,7 +39,7 @@ class RoundTripTest {
     void everyPartOfAClusterSurvives() {
         Fleet fleet = TestFiles.fleet(TestFiles.resource("right.yaml"), ImportFormat.YAML);
 
-        assertThat(TestFiles.fleet(InventoryExport.yaml(fleet), ImportFormat.YAML))
+        assertThat(TestFiles.fleet(InventoryExport.toYaml(fleet), ImportFormat.YAML))
                 .isEqualTo(fleet);
     }
 
@@ -59,10 +59,10 @@ class RoundTripTest {
             Cluster cluster = randomCluster(random);
             ClusterDocument document = ClusterDocument.of(cluster);
 
-            assertThat(document.cluster()).isEqualTo(cluster);
-            assertThat(ClusterDocument.of(document.cluster()).digest()).isEqualTo(document.digest());
+            assertThat(document.toCluster()).isEqualTo(cluster);
+            assertThat(ClusterDocument.of(document.toCluster()).digest()).isEqualTo(document.digest());
             Fleet fleet = new Fleet("random", List.of(cluster));
-            String yaml = InventoryExport.yaml(fleet);
+            String yaml = InventoryExport.toYaml(fleet);
             assertThat(TestFiles.problems(yaml, ImportFormat.YAML)).as(yaml).isEmpty();
             assertThat(TestFiles.fleet(yaml, ImportFormat.YAML)).isEqualTo(fleet);
         }
@@ -89,7 +89,7 @@ class RoundTripTest {
                 maybe(random, new ByteSize(random.nextLong(1L << random.nextInt(1, 52)))));
         List<Datacenter> datacenters = List.of(datacenter("dc1", random), datacenter("dc.2", random));
         Optional<Access> access = maybe(random, access(random));
-        Optional<Target> target = maybe(random, target(random));
+        Optional<MigrationTarget> target = maybe(random, target(random));
         return random.nextBoolean()
                 ? new CassandraCluster(profile, datacenters, access.map(given -> ofCassandra(given, random)), target)
                 : new KafkaCluster(
@@ -134,13 +134,13 @@ class RoundTripTest {
                                 maybe(random, tls(random)),
                                 maybe(random, "bastion"))),
                 Optional.empty(),
-                new Route(
+                new NodeRoute(
                         maybe(random, tls(random)),
                         random.nextBoolean() ? Map.of() : Map.of("10.1.", "10.201.", "2001:db8::7", "203.0.113.7")));
     }
 
-    private static Route.Tls tls(Random random) {
-        return new Route.Tls(maybe(random, store(random)), maybe(random, store(random)), random.nextBoolean());
+    private static NodeRoute.Tls tls(Random random) {
+        return new NodeRoute.Tls(maybe(random, store(random)), maybe(random, store(random)), random.nextBoolean());
     }
 
     private static Access ofKafka(Access access, Random random) {
@@ -177,15 +177,15 @@ class RoundTripTest {
                 maybe(random, new SecretReference("env:STORE")));
     }
 
-    private static Target target(Random random) {
-        return new Target(
+    private static MigrationTarget target(Random random) {
+        return new MigrationTarget(
                 "move",
-                List.of(new Target.TargetDatacenter(datacenter("dc3", random), maybe(random, "dc1"))),
+                List.of(new MigrationTarget.TargetDatacenter(datacenter("dc3", random), maybe(random, "dc1"))),
                 maybe(random, random.nextBoolean() ? Cutover.GATE : webhook(random)));
     }
 
-    private static Target ofKafka(Target target, Random random) {
-        return new Target(
+    private static MigrationTarget ofKafka(MigrationTarget target, Random random) {
+        return new MigrationTarget(
                 target.strategy(),
                 target.datacenters(),
                 target.cutover(),
@@ -193,7 +193,7 @@ class RoundTripTest {
                 maybe(random, "convoy.canary"),
                 random.nextBoolean() ? List.of() : List.of(new Endpoint("zk-new", 2181)),
                 maybe(random, ofKafka(access(random), random)),
-                new Target.Clients(
+                new MigrationTarget.ClientConstraints(
                         maybe(random, random.nextBoolean()),
                         maybe(random, random.nextBoolean()),
                         maybe(random, random.nextBoolean()),
@@ -219,7 +219,7 @@ class RoundTripTest {
     }
 
     private static Cutover webhook(Random random) {
-        return new Cutover(Optional.of(new Target.Webhook(
+        return new Cutover(Optional.of(new MigrationTarget.Webhook(
                 new SecretReference("kubernetes:convoy/cutover"),
                 maybe(random, new SecretReference("env:CUTOVER_KEY")))));
     }

@@ -14,14 +14,14 @@ class RouteTest {
 
     @Test
     void wholeAddressesAndBeginningsAreTranslated() {
-        Route route = new Route(
+        NodeRoute route = new NodeRoute(
                 Optional.empty(),
                 Map.of("10.1.", "10.201.", "10.1.0.9", "203.0.113.9", "2001:db8:0:7:", "2001:db8:0:8:"));
 
-        assertThat(route.to("10.1.2.3")).isEqualTo("10.201.2.3");
-        assertThat(route.to("10.1.0.9")).isEqualTo("203.0.113.9");
-        assertThat(route.to("10.10.1.9")).isEqualTo("10.10.1.9");
-        assertThat(route.to("2001:db8:0:7:0:0:0:1")).isEqualTo("2001:db8:0:8:0:0:0:1");
+        assertThat(route.translateAddress("10.1.2.3")).isEqualTo("10.201.2.3");
+        assertThat(route.translateAddress("10.1.0.9")).isEqualTo("203.0.113.9");
+        assertThat(route.translateAddress("10.10.1.9")).isEqualTo("10.10.1.9");
+        assertThat(route.translateAddress("2001:db8:0:7:0:0:0:1")).isEqualTo("2001:db8:0:8:0:0:0:1");
     }
 
     @ParameterizedTest
@@ -33,6 +33,6 @@ class RouteTest {
         assertThat(endpoint).hasToString("[2001:db8:0:0:0:0:0:1]:9042");
         assertThat(new Node("a", Optional.of(text), "r1", Optional.empty()).address())
                 .hasValue(endpoint.host());
-        assertThat(Endpoint.host("::")).isEqualTo("0:0:0:0:0:0:0:0");
+        assertThat(Endpoint.normalizeHost("::")).isEqualTo("0:0:0:0:0:0:0:0");
     }
 }

@@ -8,7 +8,7 @@ import io.convoy.base.SecretReference;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.Fleet2023;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +30,10 @@ class SampleInventoriesTest {
                 .extracting(cluster -> cluster.name().value())
                 .containsExactly("orders", "payments", "clicks", "ads", "blog", "carts");
         assertThat(fleet.clusters().subList(3, 6))
-                .allMatch(cluster -> cluster.target().map(Target::strategy).equals(java.util.Optional.of("pretend")));
+                .allMatch(cluster -> cluster.target().map(MigrationTarget::strategy).equals(java.util.Optional.of("pretend")));
         Cluster orders = fleet.clusters().get(0);
         assertThat(orders.name().value()).isEqualTo("orders");
-        assertThat(orders.kind()).isEqualTo(Kind.CASSANDRA);
+        assertThat(orders.kind()).isEqualTo(ClusterKind.CASSANDRA);
         assertThat(orders.version()).isEqualTo("5.0.9");
         assertThat(nodes(orders.datacenters().get(0), orders))
                 .containsExactly("orders-1 127.1.1.1 r1", "orders-2 127.1.1.2 r2", "orders-3 127.1.1.3 r3");
@@ -42,7 +42,7 @@ class SampleInventoriesTest {
                 .extracting(Endpoint::toString)
                 .containsExactly("127.1.1.1:9042", "127.1.1.2:9042", "127.1.1.3:9042");
         assertThat(access.credentials()).contains(new SecretReference("env:ORDERS_CQL"));
-        Target target = orders.target().orElseThrow();
+        MigrationTarget target = orders.target().orElseThrow();
         assertThat(target.strategy()).isEqualTo("cassandra-add-datacenter");
         TargetDatacenter planned = target.datacenters().get(0);
         assertThat(planned.replaces()).contains("dc_old");
@@ -67,12 +67,12 @@ class SampleInventoriesTest {
     void theFleetOf2023HasItsClustersNodesSizesAndPlaces() throws IOException {
         Fleet fleet = read("fleet-2023.yaml", ImportFormat.YAML);
 
-        assertThat(ofKind(fleet, Kind.CASSANDRA)).hasSize(58);
-        assertThat(nodeCount(fleet, Kind.CASSANDRA)).isEqualTo(1079);
-        assertThat(nodeSizes(fleet, Kind.CASSANDRA)).hasSize(17);
-        assertThat(ofKind(fleet, Kind.KAFKA)).hasSize(154);
-        assertThat(nodeCount(fleet, Kind.KAFKA)).isEqualTo(1050);
-        assertThat(nodeSizes(fleet, Kind.KAFKA)).hasSize(21);
+        assertThat(ofKind(fleet, ClusterKind.CASSANDRA)).hasSize(58);
+        assertThat(nodeCount(fleet, ClusterKind.CASSANDRA)).isEqualTo(1079);
+        assertThat(nodeSizes(fleet, ClusterKind.CASSANDRA)).hasSize(17);
+        assertThat(ofKind(fleet, ClusterKind.KAFKA)).hasSize(154);
+        assertThat(nodeCount(fleet, ClusterKind.KAFKA)).isEqualTo(1050);
+        assertThat(nodeSizes(fleet, ClusterKind.KAFKA)).hasSize(21);
         assertThat(datacenters(fleet).map(Datacenter::provider).distinct()).containsExactlyInAnyOrder("aws", "gcp");
         assertThat(datacenters(fleet)
                         .map(datacenter -> datacenter.provider() + "/" + datacenter.region())
@@ -85,7 +85,7 @@ class SampleInventoriesTest {
     void theFleetOf2023PlansNoNodeSizeThatItDoesNotKnow() throws IOException {
         Fleet fleet = read("fleet-2023.yaml", ImportFormat.YAML);
 
-        for (Kind kind : Kind.values()) {
+        for (ClusterKind kind : ClusterKind.values()) {
             assertThat(nodeSizes(fleet, kind)).containsAll(targetSizes(fleet, kind));
         }
     }
@@ -148,7 +148,7 @@ class SampleInventoriesTest {
     }
 
     private Fleet read(String name, ImportFormat format) throws IOException {
-        return reader.read(Files.readAllBytes(Path.of("inventory", name)), format, Fleet.DEFAULT_NAME);
+        return reader.readFleet(Files.readAllBytes(Path.of("inventory", name)), format, Fleet.DEFAULT_NAME);
     }
 
     private static List<String> nodes(Datacenter datacenter, Cluster cluster) {
@@ -157,17 +157,17 @@ class SampleInventoriesTest {
                 .toList();
     }
 
-    private static List<Cluster> ofKind(Fleet fleet, Kind kind) {
+    private static List<Cluster> ofKind(Fleet fleet, ClusterKind kind) {
         return fleet.clusters().stream()
                 .filter(cluster -> cluster.kind() == kind)
                 .toList();
     }
 
-    private static int nodeCount(Fleet fleet, Kind kind) {
+    private static int nodeCount(Fleet fleet, ClusterKind kind) {
         return ofKind(fleet, kind).stream().mapToInt(Cluster::nodeCount).sum();
     }
 
-    private static List<String> nodeSizes(Fleet fleet, Kind kind) {
+    private static List<String> nodeSizes(Fleet fleet, ClusterKind kind) {
         return ofKind(fleet, kind).stream()
                 .flatMap(cluster -> cluster.datacenters().stream())
                 .flatMap(Datacenter::nodeSizes)
@@ -175,7 +175,7 @@ class SampleInventoriesTest {
                 .toList();
     }
 
-    private static List<String> targetSizes(Fleet fleet, Kind kind) {
+    private static List<String> targetSizes(Fleet fleet, ClusterKind kind) {
         return ofKind(fleet, kind).stream()
                 .flatMap(cluster -> cluster.target().stream())
                 .flatMap(target -> target.datacenters().stream())

@@ -1,22 +1,22 @@
 package io.convoy.inventory.model;
 
-import io.convoy.inventory.model.Target.KeyspaceWish;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.util.List;
 import java.util.Optional;
 
 /** Builds a copy of a migration target in which a test changes some values. */
 public final class TargetBuilder {
 
-    private final Target like;
+    private final MigrationTarget like;
     private List<TargetDatacenter> datacenters;
     private Optional<String> canaryTopic;
     private Optional<Access> access;
-    private List<KeyspaceWish> keyspaces;
+    private List<KeyspaceOptions> keyspaces;
     private Optional<Integer> mirrorWorkers;
     private Provisioning provisioning;
 
-    public TargetBuilder(Target like) {
+    public TargetBuilder(MigrationTarget like) {
         this.like = like;
         this.datacenters = like.datacenters();
         this.canaryTopic = like.canaryTopic();
@@ -41,7 +41,7 @@ public final class TargetBuilder {
         return this;
     }
 
-    public TargetBuilder keyspaces(List<KeyspaceWish> keyspaces) {
+    public TargetBuilder keyspaces(List<KeyspaceOptions> keyspaces) {
         this.keyspaces = keyspaces;
         return this;
     }
@@ -56,8 +56,8 @@ public final class TargetBuilder {
         return this;
     }
 
-    public Target build() {
-        return new Target(
+    public MigrationTarget build() {
+        return new MigrationTarget(
                 like.strategy(),
                 datacenters,
                 like.cutover(),

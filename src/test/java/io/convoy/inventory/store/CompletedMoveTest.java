@@ -36,7 +36,7 @@ class CompletedMoveTest {
 
     @Test
     void aSharedKafkaClusterHasItsNewBrokersAndItsOwnZooKeeper() {
-        assertThat(move(KAFKA, "kafka-shared-cluster").after(List.of())).isEqualTo(Inventories.readCluster("""
+        assertThat(move(KAFKA, "kafka-shared-cluster").toMigratedCluster(List.of())).isEqualTo(Inventories.readCluster("""
                 kind: kafka
                 version: 2.8.2
                 metadata: {mode: zookeeper, servers: ["zk-new:12181"], chroot: /events}
@@ -49,7 +49,7 @@ class CompletedMoveTest {
     void aSecondKafkaClusterHasItsOwnVersionAndAccessAndRunsOnKraft() {
         String target = "  version: 4.3.1\n  access: {contactPoints: [\"new-1:9092\"]}\n";
 
-        assertThat(move(KAFKA + target, "kafka-mirror-maker").after(List.of())).isEqualTo(Inventories.readCluster("""
+        assertThat(move(KAFKA + target, "kafka-mirror-maker").toMigratedCluster(List.of())).isEqualTo(Inventories.readCluster("""
                 kind: kafka
                 version: 4.3.1
                 metadata: {mode: kraft}
@@ -60,7 +60,7 @@ class CompletedMoveTest {
 
     @Test
     void countedNodesAreReachedWhereTheyWereObserved() {
-        Cluster after = move(CASSANDRA, "cassandra-add-datacenter").after(List.of("west-1", "new-1"));
+        Cluster after = move(CASSANDRA, "cassandra-add-datacenter").toMigratedCluster(List.of("west-1", "new-1"));
 
         assertThat(after.datacenters()).extracting(Datacenter::name).containsExactly("west", "new");
         assertThat(after.access().orElseThrow().contactPoints())
@@ -70,7 +70,7 @@ class CompletedMoveTest {
     @Test
     void anAddedDatacenterReplacesNothing() {
         Cluster after = move(CASSANDRA.replace("replaces: east, ", ""), "cassandra-add-datacenter")
-                .after(List.of("new-1"));
+                .toMigratedCluster(List.of("new-1"));
 
         assertThat(after.datacenters()).extracting(Datacenter::name).containsExactly("east", "west", "new");
         assertThat(after.access().orElseThrow().contactPoints()).containsExactly(new Endpoint("old-1", 9142));
@@ -78,20 +78,20 @@ class CompletedMoveTest {
 
     @Test
     void aFileWithTheOldSideStillChangesTheOwnerButNotTheNodes() {
-        CompletedMove move = move(KAFKA, "kafka-shared-cluster");
+        CompletedMigration move = move(KAFKA, "kafka-shared-cluster");
         String withoutTarget = KAFKA.substring(0, KAFKA.indexOf("target:"));
 
         for (String stale : List.of(KAFKA, withoutTarget)) {
-            Cluster after = move.restatedBy(Inventories.readCluster(stale + "tier: gold\n"))
+            Cluster after = move.matchStaleImport(Inventories.readCluster(stale + "tier: gold\n"))
                     .orElseThrow()
-                    .after(List.of());
+                    .toMigratedCluster(List.of());
             assertThat(after.tier()).isEqualTo("gold");
             assertThat(after.datacenters()).extracting(Datacenter::name).containsExactly("new");
         }
-        assertThat(move.restatedBy(move.after(List.of()))).isEmpty();
+        assertThat(move.matchStaleImport(move.toMigratedCluster(List.of()))).isEmpty();
     }
 
-    private static CompletedMove move(String keys, String strategy) {
-        return new CompletedMove(Inventories.readCluster(keys), strategy);
+    private static CompletedMigration move(String keys, String strategy) {
+        return new CompletedMigration(Inventories.readCluster(keys), strategy);
     }
 }

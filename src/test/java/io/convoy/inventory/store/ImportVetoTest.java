@@ -8,7 +8,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.document.FieldChange;
 import io.convoy.inventory.file.SourceReport;
-import io.convoy.inventory.store.InventoryImport.ChangedCluster;
+import io.convoy.inventory.store.ImportResult.ChangedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,24 +20,24 @@ class ImportVetoTest {
 
     @Test
     void aClusterThatIsBeingMovedIsNotRemoved() {
-        assertThatThrownBy(() -> ImportVeto.check(removing(MOVING), ImportVetoTest::use))
+        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(removing(MOVING), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class)
                 .satisfies(refusal -> assertThat(((Refusal) refusal).problems())
                         .singleElement()
                         .asString()
                         .contains("'moving' would be removed")
                         .contains("run 7 is moving it"));
-        assertThatCode(() -> ImportVeto.check(removing(new ClusterName("idle")), ImportVetoTest::use))
+        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(removing(new ClusterName("idle")), ImportVetoTest::use))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void itsNodesAndItsTargetStayAndItsOwnerMayChange() {
-        assertThatThrownBy(() -> ImportVeto.check(changing("datacenters.dc_old.racks.r1.nodes"), ImportVetoTest::use))
+        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(changing("datacenters.dc_old.racks.r1.nodes"), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class);
-        assertThatThrownBy(() -> ImportVeto.check(changing("target.strategy"), ImportVetoTest::use))
+        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(changing("target.strategy"), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class);
-        assertThatCode(() -> ImportVeto.check(changing("owner.team"), ImportVetoTest::use))
+        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(changing("owner.team"), ImportVetoTest::use))
                 .doesNotThrowAnyException();
     }
 
@@ -45,17 +45,17 @@ class ImportVetoTest {
         return Optional.of("run 7 is moving it").filter(why -> cluster.equals(MOVING));
     }
 
-    private static InventoryImport removing(ClusterName cluster) {
+    private static ImportResult removing(ClusterName cluster) {
         return result(List.of(), List.of(cluster));
     }
 
-    private static InventoryImport changing(String fact) {
+    private static ImportResult changing(String fact) {
         FieldChange change = new FieldChange(fact, Optional.of("1"), Optional.of("2"));
         return result(List.of(new ChangedCluster(MOVING, List.of(change))), List.of());
     }
 
-    private static InventoryImport result(List<ChangedCluster> changed, List<ClusterName> removed) {
-        return new InventoryImport(
-                "fleet", List.of(), changed, removed, List.of(), 0, Map.of(), SourceReport.NOTHING, false);
+    private static ImportResult result(List<ChangedCluster> changed, List<ClusterName> removed) {
+        return new ImportResult(
+                "fleet", List.of(), changed, removed, List.of(), 0, Map.of(), SourceReport.EMPTY, false);
     }
 }

@@ -11,12 +11,12 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.inventory.binding.Sources;
+import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.document.FieldChange;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.model.Kind;
-import io.convoy.inventory.store.InventoryImport.ChangedCluster;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.store.ImportResult.ChangedCluster;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.nio.charset.StandardCharsets;
@@ -51,11 +51,11 @@ class InventoryImportsTest {
                     racks: [{name: b, nodes: 3}]
             """;
 
-    private final InventoryImports imports;
+    private final InventoryImporter imports;
     private final InventoryStore store;
     private final AuditLog audit;
 
-    InventoryImportsTest(InventoryImports imports, InventoryStore store, AuditLog audit) {
+    InventoryImportsTest(InventoryImporter imports, InventoryStore store, AuditLog audit) {
         this.imports = imports;
         this.store = store;
         this.audit = audit;
@@ -63,7 +63,7 @@ class InventoryImportsTest {
 
     @Test
     void aFirstImportAddsEveryCluster() {
-        InventoryImport result = run(fleet("first"));
+        ImportResult result = run(fleet("first"));
 
         assertThat(result.added()).extracting(ClusterName::value).containsExactly("first-orders", "first-clicks");
         assertThat(result.changed()).isEmpty();
@@ -79,7 +79,7 @@ class InventoryImportsTest {
                 .containsExactly("first-orders-dc1-a-1", "first-orders-dc1-a-2", "first-orders-dc1-a-3");
         assertThat(stored.digest())
                 .isEqualTo(ClusterDocument.of(stored.cluster()).digest());
-        assertThat(store.digests()).containsEntry(new ClusterName("first-orders"), stored.digest());
+        assertThat(store.listDigests()).containsEntry(new ClusterName("first-orders"), stored.digest());
     }
 
     @Test
@@ -88,7 +88,7 @@ class InventoryImportsTest {
         StoredCluster before = store.get(new ClusterName("again-orders"));
         int entries = audited("again").size();
 
-        InventoryImport result = run(fleet("again"));
+        ImportResult result = run(fleet("again"));
 
         assertThat(result.changesNothing()).isTrue();
         assertThat(result.unchanged()).isEqualTo(2);
@@ -101,7 +101,7 @@ class InventoryImportsTest {
         run(fleet("facts"));
         Digest before = store.get(new ClusterName("facts-orders")).digest();
 
-        InventoryImport result = run(
+        ImportResult result = run(
                 fleet("facts").replace("tier: gold", "tier: silver").replace("name: a, nodes: 3", "name: a, nodes: 4"));
 
         ChangedCluster changed = result.changed().get(0);
@@ -121,7 +121,7 @@ class InventoryImportsTest {
         run(file);
         String half = file.substring(0, file.indexOf("  - name: gone-clicks"));
 
-        InventoryImport kept = run(half);
+        ImportResult kept = run(half);
 
         assertThat(kept.removed()).isEmpty();
         assertThat(kept.missing()).extracting(ClusterName::value).containsExactly("gone-clicks");
@@ -133,7 +133,7 @@ class InventoryImportsTest {
                 .hasMessageContaining("confirm=1");
         assertThat(store.find(new ClusterName("gone-clicks"))).isPresent();
 
-        InventoryImport result = remove(half, Optional.of(1));
+        ImportResult result = remove(half, Optional.of(1));
 
         assertThat(result.removed()).extracting(ClusterName::value).containsExactly("gone-clicks");
         assertThat(store.find(new ClusterName("gone-clicks"))).isEmpty();
@@ -146,25 +146,25 @@ class InventoryImportsTest {
                 cluster,kind,version,datacenter,provider,region,rack,nodes
                 %s,kafka,3.9.2,dc1,aws,us-east-1,a,3
                 """;
-        imports.run(ANN, ImportFormat.CSV, bytes(table.formatted("table-one")), Optional.empty());
-        imports.run(ANN, ImportFormat.CSV, bytes(table.formatted("table-two")), Optional.empty());
+        imports.importFleet(ANN, ImportFormat.CSV, bytes(table.formatted("table-one")), Optional.empty());
+        imports.importFleet(ANN, ImportFormat.CSV, bytes(table.formatted("table-two")), Optional.empty());
 
         assertThat(store.find(new ClusterName("table-one"))).isPresent();
         assertThat(store.find(new ClusterName("table-two"))).isPresent();
     }
 
-    private InventoryImport remove(String file, Optional<Integer> confirmed) {
-        return imports.run(
-                ANN, Sources.of(bytes(file), ImportFormat.YAML), Optional.empty(), new Removal(true, confirmed));
+    private ImportResult remove(String file, Optional<Integer> confirmed) {
+        return imports.importFleet(
+                ANN, ImportSources.of(bytes(file), ImportFormat.YAML), Optional.empty(), new RemovalPolicy(true, confirmed));
     }
 
-    private InventoryImport preview(String file) {
-        return imports.preview(Sources.of(bytes(file), ImportFormat.YAML), Optional.empty(), Removal.NONE);
+    private ImportResult preview(String file) {
+        return imports.previewImport(ImportSources.of(bytes(file), ImportFormat.YAML), Optional.empty(), RemovalPolicy.NONE);
     }
 
     @Test
     void aPreviewStoresNothing() {
-        InventoryImport result = preview(fleet("preview"));
+        ImportResult result = preview(fleet("preview"));
 
         assertThat(result.dryRun()).isTrue();
         assertThat(result.added()).hasSize(2);
@@ -176,7 +176,7 @@ class InventoryImportsTest {
     void aPreviewOfAChangeLeavesTheClusterAsItWas() {
         run(fleet("glance"));
 
-        InventoryImport result = preview(fleet("glance").replace("gold", "bronze"));
+        ImportResult result = preview(fleet("glance").replace("gold", "bronze"));
 
         assertThat(result.changed()).hasSize(1);
         assertThat(store.get(new ClusterName("glance-orders")).cluster().tier()).isEqualTo("gold");
@@ -224,7 +224,7 @@ class InventoryImportsTest {
     void clustersAreFoundByKindPlaceAndText() {
         run(fleet("query"));
 
-        assertThat(names(new ClusterQuery(Optional.of(Kind.KAFKA), Optional.empty(), Optional.empty(), text("query-"))))
+        assertThat(names(new ClusterQuery(Optional.of(ClusterKind.KAFKA), Optional.empty(), Optional.empty(), text("query-"))))
                 .containsExactly("query-clicks");
         assertThat(names(new ClusterQuery(
                         Optional.empty(), Optional.of("gcp"), Optional.of("us-east1"), text("QUERY-"))))
@@ -244,7 +244,7 @@ class InventoryImportsTest {
     }
 
     private List<String> names(ClusterQuery query) {
-        return store.all().stream()
+        return store.listClusters().stream()
                 .filter(query)
                 .map(cluster -> cluster.name().value())
                 .toList();
@@ -258,8 +258,8 @@ class InventoryImportsTest {
         return audit.listEntries(0, 100, Optional.of("fleet:" + fleet));
     }
 
-    private InventoryImport run(String file) {
-        return imports.run(ANN, ImportFormat.YAML, bytes(file), Optional.empty());
+    private ImportResult run(String file) {
+        return imports.importFleet(ANN, ImportFormat.YAML, bytes(file), Optional.empty());
     }
 
     private static String fleet(String name) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.TestClusters;
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.binding.Origin;
+import io.convoy.inventory.binding.SourceKind;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterProfile;
@@ -40,7 +40,7 @@ class KeptFactsTest {
 
     @Test
     void aToolChangesWhatItKnowsAndNothingElse() {
-        Cluster kept = KeptFacts.complete(seen("dc_old", Map.of("app", "shop")), stored, Origin.TOOL, Set.of(), false);
+        Cluster kept = StoredValueMerger.merge(seen("dc_old", Map.of("app", "shop")), stored, SourceKind.TOOL, Set.of(), false);
 
         assertThat(kept.version()).isEqualTo("5.0.10");
         assertThat(kept.datacenters()).isNotEqualTo(stored.datacenters());
@@ -53,7 +53,7 @@ class KeptFactsTest {
 
     @Test
     void aTableSaysWhoseAClusterIsButNotWhatShallBecomeOfIt() {
-        Cluster kept = KeptFacts.complete(seen("dc_old", Map.of()), stored, Origin.TABLE, Set.of("tier"), false);
+        Cluster kept = StoredValueMerger.merge(seen("dc_old", Map.of()), stored, SourceKind.TABLE, Set.of("tier"), false);
 
         assertThat(kept.tier()).isEqualTo(Ownership.DEFAULT_TIER);
         assertThat(kept.environment()).as("the table has no column for it").isEqualTo(Environment.STAGING);
@@ -64,9 +64,9 @@ class KeptFactsTest {
     void onlyWhatSomebodySaysMovesAClusterToAnotherEnvironment() {
         Cluster found = seen("dc_old", Map.of());
 
-        Cluster silent = KeptFacts.complete(found, stored, Origin.TABLE, Set.of("environment"), false);
-        Cluster said = KeptFacts.complete(found, stored, Origin.TABLE, Set.of("environment"), true);
-        Cluster ofTool = KeptFacts.complete(found, stored, Origin.TOOL, Set.of("environment"), true);
+        Cluster silent = StoredValueMerger.merge(found, stored, SourceKind.TABLE, Set.of("environment"), false);
+        Cluster said = StoredValueMerger.merge(found, stored, SourceKind.TABLE, Set.of("environment"), true);
+        Cluster ofTool = StoredValueMerger.merge(found, stored, SourceKind.TOOL, Set.of("environment"), true);
 
         assertThat(silent.environment()).as("an empty cell").isEqualTo(Environment.STAGING);
         assertThat(said.environment()).isEqualTo(Environment.PRODUCTION);
@@ -75,10 +75,10 @@ class KeptFactsTest {
 
     @Test
     void aTableTakesAwayNoLabelForWhichItHasNoColumn() {
-        Cluster labelled = KeptFacts.complete(
-                seen("dc_old", Map.of("customer", "acme", "app", "shop")), stored, Origin.TOOL, Set.of(), false);
+        Cluster labelled = StoredValueMerger.merge(
+                seen("dc_old", Map.of("customer", "acme", "app", "shop")), stored, SourceKind.TOOL, Set.of(), false);
 
-        Cluster kept = KeptFacts.complete(seen("dc_old", Map.of()), labelled, Origin.TABLE, Set.of("label:app"), false);
+        Cluster kept = StoredValueMerger.merge(seen("dc_old", Map.of()), labelled, SourceKind.TABLE, Set.of("label:app"), false);
 
         assertThat(kept.labels()).containsOnly(Map.entry("customer", "acme"));
     }
@@ -87,13 +87,13 @@ class KeptFactsTest {
     void convoysOwnFormSaysEverything() {
         Cluster found = seen("dc_old", Map.of());
 
-        assertThat(KeptFacts.complete(found, stored, Origin.INVENTORY, Set.of(), false))
+        assertThat(StoredValueMerger.merge(found, stored, SourceKind.INVENTORY, Set.of(), false))
                 .isSameAs(found);
     }
 
     @Test
     void aTargetThatReplacesWhatIsNoLongerThereIsNotKeptInSilence() {
-        assertThatThrownBy(() -> KeptFacts.complete(seen("use1", Map.of()), stored, Origin.TOOL, Set.of(), false))
+        assertThatThrownBy(() -> StoredValueMerger.merge(seen("use1", Map.of()), stored, SourceKind.TOOL, Set.of(), false))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("dc_old");
     }

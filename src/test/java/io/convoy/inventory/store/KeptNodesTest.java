@@ -48,7 +48,7 @@ class KeptNodesTest {
 
     private static Datacenter kept(NodeLayout found, Datacenter stored) {
         Datacenter datacenter = new Datacenter("dc", "aws", "us-east-1", found);
-        return new KeptNodes(new ClusterName("orders"), datacenter, stored).datacenter();
+        return new StoredLayoutMerger(new ClusterName("orders"), datacenter, stored).merge();
     }
 
     private static CountedNodes counted(int nodes, String... racks) {

@@ -22,8 +22,8 @@ import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.inventory.model.Target;
-import io.convoy.inventory.model.Target.TargetDatacenter;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.TargetBuilder;
 import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.KafkaView;
@@ -66,7 +66,7 @@ public final class KafkaRig implements AutoCloseable {
     /**
      * Client constraints that state nothing except a quiet time of three seconds, after which a client counts as gone.
      */
-    private static final Target.Clients CLIENTS = new Target.Clients(
+    private static final MigrationTarget.ClientConstraints CLIENTS = new MigrationTarget.ClientConstraints(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(Duration.ofSeconds(3)));
 
     private final KafkaCluster cluster;
@@ -119,7 +119,7 @@ public final class KafkaRig implements AutoCloseable {
                 Optional.of(new NamedNodes(nodes)));
     }
 
-    private static KafkaCluster cluster(KafkaLayout source, KafkaMetadata metadata, Target target) {
+    private static KafkaCluster cluster(KafkaLayout source, KafkaMetadata metadata, MigrationTarget target) {
         Ownership standing = new Ownership(Environment.DEVELOPMENT, "standard", Owner.UNKNOWN, Map.of());
         Endpoint first = new Endpoint(source.addresses().get(0), MovingNodes.PORT);
         return new KafkaCluster(
@@ -140,7 +140,7 @@ public final class KafkaRig implements AutoCloseable {
 
     /** Returns a rig for a MirrorMaker migration whose copied topics have the source's name as a prefix. */
     public static KafkaRig prefixed(KafkaLayout source, KafkaLayout destination) {
-        Target.Clients clients = new Target.Clients(
+        MigrationTarget.ClientConstraints clients = new MigrationTarget.ClientConstraints(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(true), Optional.empty());
         return new KafkaRig(cluster(
                 source,
@@ -148,16 +148,16 @@ public final class KafkaRig implements AutoCloseable {
                 target(source, destination, MirrorMakerPlan.STRATEGY, List.of(), clients)));
     }
 
-    private static Target target(
+    private static MigrationTarget target(
             KafkaLayout source,
             KafkaLayout destination,
             String strategy,
             List<Endpoint> zookeeperServers,
-            Target.Clients clients) {
+            MigrationTarget.ClientConstraints clients) {
         TargetDatacenter datacenter = new TargetDatacenter(
                 datacenter(destination, "elsewhere"),
                 Optional.of(source.brokers().datacenter()));
-        return new Target(
+        return new MigrationTarget(
                 strategy,
                 List.of(datacenter),
                 Optional.empty(),

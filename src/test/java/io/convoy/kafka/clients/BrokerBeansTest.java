@@ -8,7 +8,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Access.Jmx;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
-import io.convoy.inventory.model.Route.Tls;
+import io.convoy.inventory.model.NodeRoute.Tls;
 import io.convoy.jmx.JmxServer;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import java.io.IOException;

@@ -54,9 +54,9 @@ class KafkaDiscoveryIT {
             assertThat(found.version()).matches("\\d\\.\\d+");
             assertThat(found.labels()).containsEntry("topics", "1").containsKeys("groups", "partitions", "controllers");
             assertThat(found.datacenters().get(0).nodeCount()).isEqualTo(1);
-            String yaml = InventoryExport.yaml(new Fleet("found", List.of(found)));
+            String yaml = InventoryExport.toYaml(new Fleet("found", List.of(found)));
             assertThat(new InventoryReader(ByteSize.parse("1MiB"))
-                            .read(yaml.getBytes(UTF_8), ImportFormat.YAML, "")
+                            .readFleet(yaml.getBytes(UTF_8), ImportFormat.YAML, "")
                             .clusters())
                     .containsExactly(found);
         }

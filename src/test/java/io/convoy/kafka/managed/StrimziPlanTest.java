@@ -132,7 +132,7 @@ class StrimziPlanTest {
     /** What Strimzi's resources say of a cluster, with nodes and a target that no resource tells. */
     private static Cluster imported(String sample) throws IOException {
         KafkaCluster read = (KafkaCluster) new InventoryReader(ByteSize.parse("1MiB"))
-                .read(Files.readAllBytes(Path.of("inventory", "samples", sample)), ImportFormat.STRIMZI, "strimzi")
+                .readFleet(Files.readAllBytes(Path.of("inventory", "samples", sample)), ImportFormat.STRIMZI, "strimzi")
                 .clusters()
                 .get(0);
         Cluster payments = PaymentsView.cluster();

@@ -37,7 +37,7 @@ public final class PaymentsView {
 
     private static Cluster cluster(String file) {
         return new InventoryReader(ByteSize.parse("1MiB"))
-                .read(file.getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, "demo-kafka")
+                .readFleet(file.getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, "demo-kafka")
                 .clusters()
                 .get(0);
     }

@@ -2,7 +2,7 @@ package io.convoy.kafka.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.inventory.model.Target.Clients;
+import io.convoy.inventory.model.MigrationTarget.ClientConstraints;
 import io.convoy.kafka.sharedcluster.Circumstances;
 import io.convoy.kafka.sharedcluster.Circumstances.Metadata;
 import io.convoy.kafka.sharedcluster.Circumstances.Room;
@@ -129,7 +129,7 @@ class StrategyChoiceTest {
 
     private static Circumstances usual(String said) {
         return new Circumstances(
-                new Clients(fact(said, 0), fact(said, 1), fact(said, 2), Optional.empty(), Optional.empty()),
+                new ClientConstraints(fact(said, 0), fact(said, 1), fact(said, 2), Optional.empty(), Optional.empty()),
                 Metadata.QUORUM,
                 Version.parse("4.3.1"),
                 new Room(3, 3, false, 3, 3, List.of("INTERNAL", "PUBLIC")),

@@ -342,7 +342,7 @@ public class ZooKeeperPlanTest {
         try {
             byte[] file = Files.readAllBytes(Path.of("inventory", "demo.yaml"));
             return new InventoryReader(ByteSize.parse("1MiB"))
-                    .read(file, ImportFormat.YAML, "demo").clusters().stream()
+                    .readFleet(file, ImportFormat.YAML, "demo").clusters().stream()
                             .filter(KafkaCluster.class::isInstance)
                             .map(KafkaCluster.class::cast)
                             .filter(cluster -> cluster.name().value().equals("clicks"))

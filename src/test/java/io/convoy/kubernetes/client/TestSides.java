@@ -87,7 +87,7 @@ public final class TestSides implements KubernetesClusters {
                     .replace("context: new,", "context: new, " + more)
                     .getBytes(StandardCharsets.UTF_8);
             return new InventoryReader(ByteSize.parse("1MiB"))
-                    .read(file, ImportFormat.YAML, Fleet.DEFAULT_NAME)
+                    .readFleet(file, ImportFormat.YAML, Fleet.DEFAULT_NAME)
                     .clusters()
                     .get(0);
         } catch (IOException e) {

@@ -30,7 +30,7 @@ class KubernetesDiscoveryTest {
 
     @Test
     void aK8ssandraClusterIsReadWithThePlaceWhereItWasFound() {
-        Fleet found = discovery.discover(Map.of("kubeconfig", "file:/etc/convoy/kubeconfig", "context", "old"));
+        Fleet found = discovery.discoverFleet(Map.of("kubeconfig", "file:/etc/convoy/kubeconfig", "context", "old"));
 
         assertThat(found.clusters()).singleElement().satisfies(cluster -> {
             assertThat(cluster.name()).hasToString("orders");
@@ -46,7 +46,7 @@ class KubernetesDiscoveryTest {
     void whatStrimziRunsIsReadWithItsNodePools(String sample, String name, int brokers) throws IOException {
         put(sample);
 
-        assertThat(discovery.discover(NEW).clusters()).singleElement().satisfies(cluster -> {
+        assertThat(discovery.discoverFleet(NEW).clusters()).singleElement().satisfies(cluster -> {
             assertThat(cluster.name()).hasToString(name);
             assertThat(cluster.nodeCount()).isEqualTo(brokers);
             assertThat(cluster.labels()).containsEntry("brokers-run-by", "strimzi");
@@ -58,7 +58,7 @@ class KubernetesDiscoveryTest {
         put("strimzi-v1.yaml");
         sides.fresh.allow(permission -> !permission.kind().group().equals("kafka.strimzi.io"));
 
-        assertThatExceptionOfType(Refusal.class).isThrownBy(() -> discovery.discover(NEW));
+        assertThatExceptionOfType(Refusal.class).isThrownBy(() -> discovery.discoverFleet(NEW));
     }
 
     private void put(String sample) throws IOException {
@@ -76,7 +76,7 @@ class KubernetesDiscoveryTest {
     @Test
     void whereThereIsNoneItSaysSo() {
         assertThatExceptionOfType(Refusal.class)
-                .isThrownBy(() -> discovery.discover(NEW))
+                .isThrownBy(() -> discovery.discoverFleet(NEW))
                 .satisfies(refusal -> assertThat(refusal.problems().toString()).contains("no K8ssandraCluster"));
     }
 }

@@ -83,7 +83,7 @@ class RealKubernetesIT {
         String inventory = Files.readString(Path.of("inventory", "k8ssandra.yaml"))
                 .replace("/etc/convoy/kubeconfig", lab.kubeconfig().toString());
         orders = new InventoryReader(ByteSize.parse("1MiB"))
-                .read(inventory.getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, "k8ssandra")
+                .readFleet(inventory.getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, "k8ssandra")
                 .clusters()
                 .get(0);
     }

@@ -11,7 +11,7 @@ import io.convoy.base.Digest;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.store.InventoryImports;
+import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.plan.form.PlanForm;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.FakePlanner;
@@ -33,11 +33,11 @@ class PlansTest {
     private static final Fact NODES = new Fact("nodes", "3", Fact.Weight.BINDING);
 
     private final Plans plans;
-    private final InventoryImports imports;
+    private final InventoryImporter imports;
     private final AuditLog audit;
     private final FakePlanner planner;
 
-    PlansTest(Plans plans, InventoryImports imports, AuditLog audit, FakePlanner planner) {
+    PlansTest(Plans plans, InventoryImporter imports, AuditLog audit, FakePlanner planner) {
         this.plans = plans;
         this.imports = imports;
         this.audit = audit;
@@ -211,7 +211,7 @@ class PlansTest {
                       - {name: dc1, provider: aws, region: us-east-1, racks: [{name: a, nodes: 3}]}
                     target: {strategy: %2$s}
                 """.formatted(name, strategy);
-        imports.run(ANN, ImportFormat.YAML, fleet.getBytes(StandardCharsets.UTF_8), Optional.empty());
+        imports.importFleet(ANN, ImportFormat.YAML, fleet.getBytes(StandardCharsets.UTF_8), Optional.empty());
         return new ClusterName("plans-" + name);
     }
 }

@@ -29,7 +29,7 @@ public final class Program2023 {
 
     public static List<Subject> fleet(DurationModel pace) {
         Fleet fleet = new InventoryReader(ByteSize.parse("10MiB"))
-                .read(bytes("fleet-2023.yaml"), ImportFormat.YAML, Fleet.DEFAULT_NAME);
+                .readFleet(bytes("fleet-2023.yaml"), ImportFormat.YAML, Fleet.DEFAULT_NAME);
         return fleet.clusters().stream()
                 .map(cluster -> Subject.of(cluster, pace))
                 .toList();

@@ -1,0 +1,90 @@
+package io.convoy.inventory.binding;
+
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.file.NearestWord;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.ClusterKind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Validates the {@code metadata.sharedWith} declarations of the Kafka clusters in one file.
+ *
+ * <p>Migrating a ZooKeeper ensemble breaks any other cluster that uses it unnoticed. If two sharing clusters are both
+ * in the file, each must therefore list the other, and each needs its own chroot.
+ */
+public final class SharedZooKeeperCheck {
+
+    private static final int MAX_EDIT_DISTANCE = 2;
+
+    private record Declaration(ClusterName cluster, ClusterName other, SourceLocation place) {}
+
+    private final List<Declaration> declarations = new ArrayList<>();
+    private final Set<List<ClusterName>> pairs = new HashSet<>();
+    private final Map<ClusterName, String> chroots = new HashMap<>();
+
+    void addDeclaration(ClusterName cluster, ClusterName other, SourceLocation place) {
+        declarations.add(new Declaration(cluster, other, place));
+        pairs.add(List.of(cluster, other));
+    }
+
+    void recordChroot(ClusterName cluster, String path) {
+        chroots.put(cluster, path);
+    }
+
+    /** Cross-checks the declarations. Call this after all clusters have been bound. */
+    void checkDeclarations(Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {
+        for (Declaration declaration : declarations) {
+            if (declaration.cluster().equals(declaration.other())) {
+                problems.add(declaration.place(), "A cluster does not share with itself: name only the others");
+            } else if (clusters.containsKey(declaration.other())) {
+                checkOtherCluster(declaration, clusters.get(declaration.other()), problems);
+            } else {
+                checkForTypo(declaration, clusters, problems);
+            }
+        }
+    }
+
+    /**
+     * Reports a name that is not in the file only if it looks like a typo. A cluster outside the file may well share
+     * the ensemble, for example another team's or one that is not migrated.
+     */
+    private static void checkForTypo(Declaration declaration, Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {
+        String otherName = declaration.other().value();
+        NearestWord.find(
+                        otherName,
+                        clusters.keySet().stream().map(ClusterName::value).toList())
+                .filter(suggestion -> NearestWord.editDistance(otherName, suggestion) <= MAX_EDIT_DISTANCE)
+                .ifPresent(suggestion -> problems.add(
+                        declaration.place(), "'" + otherName + "' is not a cluster in this file: did you mean '" + suggestion + "'?"));
+    }
+
+    private void checkOtherCluster(Declaration declaration, ClusterKind kind, ProblemCollector problems) {
+        if (kind == ClusterKind.KAFKA) {
+            checkReciprocity(declaration, problems);
+        } else {
+            problems.add(declaration.place(), "'" + declaration.other() + "' is not a Kafka cluster: it has no ZooKeeper to share");
+        }
+    }
+
+    private void checkReciprocity(Declaration declaration, ProblemCollector problems) {
+        if (!pairs.contains(List.of(declaration.other(), declaration.cluster()))) {
+            problems.add(
+                    declaration.place(),
+                    "'" + declaration.other() + "' does not list it in return: add '" + declaration.cluster()
+                            + "' to its metadata.sharedWith");
+        }
+        String path = chroots.getOrDefault(declaration.cluster(), "/");
+        if (path.equals(chroots.getOrDefault(declaration.other(), "/"))) {
+            problems.add(
+                    declaration.place(),
+                    "'" + declaration.other() + "' has the same chroot " + path
+                            + ": clusters in one ZooKeeper need a path each");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.convoy.inventory.binding;
+
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.Node;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Checks that the datacenter names, node names and addresses within one cluster are unique. */
+final class UniqueNameCheck {
+
+    /**
+     * The maximum number of nodes in a cluster and its target. It exceeds any real cluster, yet is small enough to list
+     * every node.
+     */
+    private static final int MAX_NODES = 20_000;
+
+    private final ProblemCollector problems;
+    private final Map<String, SourceLocation> firstPlaces = new HashMap<>();
+    private long nodeCount;
+
+    UniqueNameCheck(ProblemCollector problems) {
+        this.problems = problems;
+    }
+
+    /**
+     * Adds to the node count and returns whether it is still within the limit. Call this before generating the nodes'
+     * names.
+     */
+    boolean tryAddNodes(long additionalNodes, SourceLocation place) {
+        nodeCount += additionalNodes;
+        if (nodeCount > MAX_NODES) {
+            problems.add(
+                    place,
+                    "With this datacenter the cluster and its target have " + nodeCount + " nodes: more than " + MAX_NODES
+                            + " must be a typing error");
+        }
+        return nodeCount <= MAX_NODES;
+    }
+
+    void registerDatacenter(String name, SourceLocation place) {
+        requireUnique("Datacenter '" + name + "'", place);
+    }
+
+    void registerNode(Node node, SourceLocation place) {
+        requireUnique("Node '" + node.name() + "'", place);
+        node.address().ifPresent(address -> requireUnique("Address " + address, place));
+    }
+
+    private void requireUnique(String description, SourceLocation place) {
+        SourceLocation firstPlace = firstPlaces.putIfAbsent(description, place);
+        if (firstPlace != null) {
+            problems.add(place, description + " is in this cluster already, in line " + firstPlace.line());
+        }
+    }
+}

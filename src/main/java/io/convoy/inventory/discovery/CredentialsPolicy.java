@@ -1,0 +1,110 @@
+package io.convoy.inventory.discovery;
+
+import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/**
+ * Decides to which hosts Convoy may send credentials. A caller who names an address may control it, and would then
+ * receive the credentials.
+ *
+ * <p>The ranges in {@code convoy.secrets.addresses} apply to every cluster. If none are configured, clusters in the
+ * inventory get their credentials at any address. A discovery then sends credentials only to private networks, and
+ * never sends a known cluster's credentials to a host outside that cluster.
+ */
+public record CredentialsPolicy(List<AddressRange> ranges) {
+
+    private static final List<AddressRange> PRIVATE_RANGES = Stream.of(
+                    "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "::1", "fc00::/7")
+            .map(AddressRange::parse)
+            .toList();
+
+    private static final String REMEDY =
+            ": an administrator names the range of its addresses in convoy.secrets.addresses of the server's configuration";
+
+    public CredentialsPolicy {
+        ranges = List.copyOf(ranges);
+    }
+
+    public static CredentialsPolicy fromConfig() {
+        return new CredentialsPolicy(
+                ConfigProvider.getConfig()
+                        .getOptionalValues("convoy.secrets.addresses", String.class)
+                        .orElse(List.of())
+                        .stream()
+                        .map(AddressRange::parse)
+                        .toList());
+    }
+
+    /** Returns why credentials may not be sent to a host of a cluster in the inventory; empty if they may. */
+    public Optional<String> findObjection(String host) {
+        return ranges.isEmpty() || isWithinRanges(ranges, host)
+                ? Optional.empty()
+                : Optional.of("Credentials are not sent to " + host + REMEDY);
+    }
+
+    /**
+     * Returns why credentials may not be sent to an address that a discovery request names along with them; empty if
+     * they may.
+     */
+    Optional<String> findDiscoveryObjection(Endpoint address, SecretReference credentials, List<Cluster> knownClusters) {
+        List<Cluster> owners = knownClusters.stream()
+                .filter(cluster ->
+                        cluster.access().stream().flatMap(Access::logins).anyMatch(credentials::equals))
+                .toList();
+        return owners.isEmpty() || owners.stream().anyMatch(owner -> belongsToCluster(owner, address.host()))
+                ? findObjectionForNewCredentials(address.host())
+                : findObjectionToNewHost(address.host());
+    }
+
+    /**
+     * Returns why credentials may not be sent to a host, allowing the private networks if no ranges are configured.
+     * This applies to credentials that no cluster uses yet, or whose cluster includes the host.
+     */
+    private Optional<String> findObjectionForNewCredentials(String host) {
+        return new CredentialsPolicy(ranges.isEmpty() ? PRIVATE_RANGES : ranges).findObjection(host);
+    }
+
+    /**
+     * Returns why credentials may not be sent to an additional host; empty only if the host is within a range that an
+     * administrator has configured.
+     */
+    Optional<String> findObjectionToNewHost(String host) {
+        return ranges.isEmpty() ? Optional.of("These credentials are not sent to " + host + REMEDY) : findObjection(host);
+    }
+
+    /** Returns whether the host resolves to a cloud's instance metadata service or a similar special address. */
+    static boolean isMetadataService(String host) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host)).anyMatch(AddressRange::mayBeMetadataService);
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static boolean belongsToCluster(Cluster cluster, String host) {
+        Stream<String> contactHosts = cluster.access().map(Access::contactPoints).orElse(List.of()).stream()
+                .map(Endpoint::host);
+        Stream<String> nodeAddresses = cluster.datacenters().stream()
+                .flatMap(datacenter -> datacenter.nodes(cluster.name()).stream())
+                .flatMap(node -> node.address().stream());
+        return Stream.concat(contactHosts, nodeAddresses).anyMatch(host::equalsIgnoreCase);
+    }
+
+    private static boolean isWithinRanges(List<AddressRange> ranges, String host) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host))
+                    .allMatch(address -> ranges.stream().anyMatch(range -> range.contains(address)));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.convoy.inventory.discovery;
+
+import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A login and a host to which an inventory entry would make Convoy send it.
+ *
+ * @param login the secret reference, or a synthetic name for a login that the inventory does not list
+ */
+record LoginDestination(String login, String host) {
+
+    /**
+     * The prefix for Convoy's own superuser. The cluster's name follows, so that an address accepted for one cluster is
+     * not thereby accepted for another, approved one.
+     */
+    private static final String SUPERUSER_PREFIX = "superuser of ";
+
+    private static final String KUBERNETES_PREFIX = "kept in ";
+
+    /**
+     * Returns every pair of login and host for a cluster. Convoy tries all known addresses of a cluster, and the new
+     * nodes get the same logins as the old ones.
+     */
+    static Stream<LoginDestination> listFor(Cluster cluster) {
+        List<Access> accesses = Stream.concat(
+                        cluster.access().stream(), cluster.target().flatMap(MigrationTarget::access).stream())
+                .toList();
+        List<String> hosts = Stream.concat(listNodeAddresses(cluster), accesses.stream().flatMap(LoginDestination::listHosts))
+                .distinct()
+                .toList();
+        Stream<String> superuserLogin = cluster.kind() == ClusterKind.CASSANDRA ? Stream.of(SUPERUSER_PREFIX + cluster.name()) : Stream.empty();
+        Stream<LoginDestination> nodeDestinations = Stream.concat(accesses.stream().flatMap(LoginDestination::listLogins), superuserLogin)
+                .flatMap(login -> hosts.stream().map(host -> new LoginDestination(login, host)));
+        return Stream.of(nodeDestinations, accesses.stream().flatMap(LoginDestination::listReaperDestinations), listZooKeeperDestinations(cluster))
+                .flatMap(destinations -> destinations);
+    }
+
+    boolean isSuperuserLogin() {
+        return login.startsWith(SUPERUSER_PREFIX);
+    }
+
+    private static Stream<String> listLogins(Access access) {
+        return Stream.concat(
+                access.logins().map(SecretReference::value),
+                access.kubernetes().map(kubernetes -> KUBERNETES_PREFIX + kubernetes + " " + kubernetes.kubeconfig()).stream());
+    }
+
+    private static Stream<String> listHosts(Access access) {
+        return Stream.concat(
+                access.contactPoints().stream().map(Endpoint::host), access.route().translated().values().stream());
+    }
+
+    private static Stream<String> listNodeAddresses(Cluster cluster) {
+        Stream<Datacenter> targetDatacenters = cluster.target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .map(TargetDatacenter::datacenter);
+        return Stream.concat(cluster.datacenters().stream(), targetDatacenters)
+                .flatMap(datacenter -> Stream.concat(
+                        datacenter.nodes(cluster.name()).stream(), datacenter.controllerNodes(cluster.name()).stream()))
+                .flatMap(node -> node.address().stream());
+    }
+
+    private static Stream<LoginDestination> listReaperDestinations(Access access) {
+        return access
+                .reaper()
+                .flatMap(reaper -> reaper.credentials().map(login -> new LoginDestination(login.value(), reaper.host())))
+                .stream();
+    }
+
+    private static Stream<LoginDestination> listZooKeeperDestinations(Cluster cluster) {
+        Optional<KafkaMetadata> metadata = cluster.match(cassandra -> Optional.empty(), kafka -> kafka.metadata());
+        Stream<Endpoint> servers = Stream.concat(
+                metadata.stream().flatMap(current -> current.servers().stream()),
+                cluster.target().stream().flatMap(target -> target.zookeeperServers().stream()));
+        return servers.flatMap(server ->
+                metadata
+                        .flatMap(KafkaMetadata::credentials)
+                        .map(login -> new LoginDestination(login.value(), server.host()))
+                        .stream());
+    }
+}

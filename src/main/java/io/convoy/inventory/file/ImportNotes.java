@@ -1,0 +1,73 @@
+package io.convoy.inventory.file;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Collects informational notes that show the operator how the files of an import were interpreted. Duplicate notes are
+ * dropped.
+ */
+public final class ImportNotes {
+
+    private static final int MAX_NOTES_PER_KIND = 200;
+
+    private final Set<String> formats = new LinkedHashSet<>();
+    private final Set<String> summaries = new LinkedHashSet<>();
+    private final Map<String, SourceLocation> guesses = new LinkedHashMap<>();
+    private final Map<String, SourceLocation> ignoredItems = new LinkedHashMap<>();
+    private final Map<String, SourceLocation> questions = new LinkedHashMap<>();
+
+    /** Notes the format that was detected for a file. */
+    public void addFormat(SourceLocation place, String text) {
+        formats.add(prefixWithFile(place, text));
+    }
+
+    public void addSummary(SourceLocation place, String text) {
+        summaries.add(prefixWithFile(place, text));
+    }
+
+    /** Notes a value that was inferred rather than stated in the file. */
+    public void addGuess(SourceLocation place, String text) {
+        add(guesses, place, text);
+    }
+
+    /** Notes content that was not imported. */
+    public void addIgnored(SourceLocation place, String text) {
+        add(ignoredItems, place, text);
+    }
+
+    /** Notes missing information that only the operator can supply. */
+    public void addQuestion(SourceLocation place, String text) {
+        add(questions, place, text);
+    }
+
+    public SourceReport toReport() {
+        return new SourceReport(
+                List.copyOf(formats),
+                List.copyOf(summaries),
+                prefixWithLocations(guesses),
+                prefixWithLocations(ignoredItems),
+                List.copyOf(questions.keySet()));
+    }
+
+    private static void add(Map<String, SourceLocation> notes, SourceLocation place, String text) {
+        if (notes.size() < MAX_NOTES_PER_KIND) {
+            notes.putIfAbsent(text, place);
+        }
+    }
+
+    /** Prefixes the text with the file's name, if it has one, as in {@code hosts.csv: a table}. */
+    private static String prefixWithFile(SourceLocation place, String text) {
+        return place.fileName().isEmpty() ? text : place.fileName() + ": " + text;
+    }
+
+    /** Prefixes each note with its location, as in {@code line 4: this row is a total}. */
+    private static List<String> prefixWithLocations(Map<String, SourceLocation> notes) {
+        return notes.entrySet().stream()
+                .map(note -> note.getValue().describeLine() + ": " + note.getKey())
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package io.convoy.inventory.foreign;
+
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.ClusterKindDetector;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The tags of a cloud machine or cluster. Tags that match an inventory column fill that column, and the others become
+ * labels.
+ */
+public record ResourceTags(Map<String, DocumentNode> entries) {
+
+    private static final Set<Column> EXCLUDED_COLUMNS = Set.of(
+            Column.NODES,
+            Column.HOST,
+            Column.ADDRESS,
+            Column.KIND,
+            Column.CONTACT_POINTS,
+            Column.LOAD,
+            Column.DATA_SIZE);
+
+    /**
+     * Reads tags written as {@code {key: value}} or in AWS's form, {@code [{Key: …, Value: …}]}. For a duplicate key,
+     * the first value wins.
+     */
+    public static ResourceTags of(DocumentNode... tagNodes) {
+        Map<String, DocumentNode> entries = new LinkedHashMap<>();
+        for (DocumentNode tags : tagNodes) {
+            if (tags.elements().stream().anyMatch(tag -> tag.has("Key", "key"))) {
+                tags.elements()
+                        .forEach(tag -> entries.putIfAbsent(tag.get("Key", "key").text(), tag.get("Value", "value")));
+            } else {
+                tags.entries().forEach(entries::putIfAbsent);
+            }
+        }
+        return new ResourceTags(entries);
+    }
+
+    public String name() {
+        return entries.entrySet().stream()
+                .filter(tag -> tag.getKey().equalsIgnoreCase("name"))
+                .map(tag -> tag.getValue().text())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns the kind of cluster, Cassandra or Kafka, that a tag's value mentions. */
+    public Optional<String> findClusterKind() {
+        return entries.values().stream()
+                .flatMap(value -> ClusterKindDetector.findInName(value.text()).stream())
+                .findFirst();
+    }
+
+    public void copyTo(FactRow row) {
+        entries.forEach((key, value) -> {
+            Optional<Column> column = Column.findByVariableName(key).filter(candidate -> !EXCLUDED_COLUMNS.contains(candidate));
+            if (column.isPresent()) {
+                row.with(column.get(), value.place(), value.text());
+            } else if (!key.equalsIgnoreCase("name")
+                    && !key.toLowerCase(Locale.ROOT).startsWith("aws:")
+                    && Column.findByVariableName(key).isEmpty()) {
+                row.withLabel(key, value.place(), value.text());
+            }
+        });
+    }
+}

@@ -1,0 +1,26 @@
+package io.convoy.inventory.foreign;
+
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One line of an imported text file, with its line number. */
+public record TextLine(ProblemCollector problems, int number, String text) {
+
+    /** The estimated memory of a line, excluding its text. */
+    private static final int OVERHEAD_BYTES = 120;
+
+    public static List<TextLine> splitLines(String text, ProblemCollector problems) {
+        List<TextLine> lines = new ArrayList<>();
+        text.lines().forEach(line -> {
+            problems.reserveMemory(OVERHEAD_BYTES + line.length());
+            lines.add(new TextLine(problems, lines.size() + 1, line));
+        });
+        return lines;
+    }
+
+    public SourceLocation place() {
+        return problems.rootLocation(number, 1);
+    }
+}

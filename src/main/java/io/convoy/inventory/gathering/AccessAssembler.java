@@ -1,0 +1,67 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Builds the {@code access} and {@code metadata} sections of one cluster. Each row may contribute some of the
+ * addresses.
+ */
+final class AccessAssembler {
+
+    /** The maximum number of contact points to keep. A few are enough to discover the other nodes. */
+    private static final int MAX_CONTACT_POINTS = 6;
+
+    private static final int MAX_ZOOKEEPER_SERVERS = 20;
+
+    private final MergedFacts metadata;
+    private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();
+    private final Map<String, SourceItem> zooKeeperServers = new LinkedHashMap<>();
+
+    AccessAssembler(String subject, ProblemCollector problems) {
+        this.metadata = new MergedFacts(subject, problems);
+    }
+
+    void add(FactRow row) {
+        row.copyValue(Column.METADATA, metadata, "mode");
+        row.copyValue(Column.CHROOT, metadata, "chroot");
+        row.findValue(Column.CONTACT_POINTS).ifPresent(fact -> collectAddresses(fact, contactPoints, MAX_CONTACT_POINTS));
+        row.findValue(Column.ZOOKEEPER).ifPresent(fact -> collectAddresses(fact, zooKeeperServers, MAX_ZOOKEEPER_SERVERS));
+    }
+
+    private static void collectAddresses(Scalar fact, Map<String, SourceItem> addresses, int maxAddresses) {
+        for (String address : List.of(fact.text().split("[,;\\s]+"))) {
+            if (addresses.size() < maxAddresses && !address.isEmpty()) {
+                addresses.putIfAbsent(address, new Scalar(fact.place(), address));
+            }
+        }
+    }
+
+    Optional<SourceItem> buildAccess(SourceLocation place) {
+        return contactPoints.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Mapping(place, Map.of("contactPoints", toListEntry(place, contactPoints)), Map.of()));
+    }
+
+    Optional<SourceItem> buildMetadata(SourceLocation place) {
+        Map<String, Entry> entries = new LinkedHashMap<>(metadata.entries());
+        if (!zooKeeperServers.isEmpty()) {
+            entries.put("servers", toListEntry(place, zooKeeperServers));
+            entries.putIfAbsent("mode", new Entry(place, new Scalar(place, "zookeeper")));
+        }
+        return entries.isEmpty() ? Optional.empty() : Optional.of(new Mapping(place, entries, Map.of()));
+    }
+
+    private static Entry toListEntry(SourceLocation place, Map<String, SourceItem> items) {
+        return new Entry(place, new Sequence(place, List.copyOf(items.values())));
+    }
+}

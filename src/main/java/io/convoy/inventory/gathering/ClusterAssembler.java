@@ -1,0 +1,188 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.Quoted;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Merges the rows of one cluster into the tree that the native YAML format would have for it. */
+final class ClusterAssembler {
+
+    private static final Map<String, String> COLUMN_BY_KEY = Map.of("name", "cluster", "kind", "kind", "version", "version");
+    private static final List<Column> CLUSTER_COLUMNS = List.of(Column.KIND, Column.VERSION, Column.ENVIRONMENT, Column.TIER);
+    private static final List<Column> OWNER_COLUMNS = List.of(Column.TEAM, Column.CONTACT);
+
+    private final SourceLocation place;
+    private final ProblemCollector problems;
+    private final ValueNormalizer normalizer;
+    private final MergedFacts clusterFacts;
+    private final MergedFacts owner;
+    private final MergedFacts labels;
+    private final AccessAssembler accessAssembler;
+    private final DataSizeAssembler sizeAssembler;
+    private final DatacenterAssembler datacenters;
+    private boolean fromTable = true;
+    private boolean explicitEnvironment = true;
+
+    /**
+     * The environments inferred from the names of groups, modules and files. An explicitly stated environment overrides
+     * them.
+     */
+    private final Map<String, Scalar> guessedEnvironments = new LinkedHashMap<>();
+
+    ClusterAssembler(FactRow firstRow, String name, SourceMapping mapping, ProblemCollector problems) {
+        this.place = firstRow.place();
+        this.problems = problems;
+        this.normalizer = new ValueNormalizer(problems.notes());
+        String subject = "Cluster " + Quoted.of(name);
+        this.clusterFacts = new MergedFacts(subject, problems);
+        this.owner = new MergedFacts(subject, problems);
+        this.labels = new MergedFacts(subject, problems);
+        this.accessAssembler = new AccessAssembler(subject, problems);
+        this.sizeAssembler = new DataSizeAssembler(subject, problems);
+        this.datacenters = new DatacenterAssembler(subject, mapping, problems);
+        if (!name.isEmpty()) {
+            clusterFacts.add(
+                    "name",
+                    new Scalar(firstRow.findValue(Column.CLUSTER).map(Scalar::place).orElse(place), name));
+        }
+    }
+
+    void add(FactRow row) {
+        fromTable &= row.isFromTable();
+        CLUSTER_COLUMNS.stream()
+                .filter(column -> !row.isGuessed(column) || column != Column.ENVIRONMENT)
+                .forEach(column ->
+                        row.findValue(column).ifPresent(fact -> clusterFacts.add(column.header(), normalizer.normalize(column, fact))));
+        if (row.isGuessed(Column.ENVIRONMENT)) {
+            row.findValue(Column.ENVIRONMENT).ifPresent(fact -> guessedEnvironments.putIfAbsent(fact.text(), fact));
+        }
+        OWNER_COLUMNS.forEach(column -> row.copyValue(column, owner, column.header()));
+        if (row.isHost()) {
+            labels.allowDifferences();
+        }
+        row.labels().forEach(labels::add);
+        sizeAssembler.add(row);
+        accessAssembler.add(row);
+        datacenters.add(row);
+    }
+
+    /**
+     * Fills missing values from the mapping and guesses the environment. For tool output it then reports the required
+     * values that are still missing; a table's are reported by column name later.
+     */
+    void fillMissingValues(SourceMapping mapping) {
+        CLUSTER_COLUMNS.stream().filter(column -> !clusterFacts.has(column.header())).forEach(column -> mapping.findDefault(column)
+                .ifPresent(value -> clusterFacts.add(column.header(), normalizer.normalize(column, value))));
+        OWNER_COLUMNS.forEach(column -> mapping.fillDefault(column, owner, column.header()));
+        explicitEnvironment = clusterFacts.has(Column.ENVIRONMENT.header());
+        if (!explicitEnvironment) {
+            guessEnvironment();
+        }
+        if (!fromTable) {
+            reportMissingValues();
+        }
+    }
+
+    /**
+     * Infers the environment from the rows' guesses or the cluster's name, and notes the result. The default is
+     * production, which is the safe choice.
+     */
+    private void guessEnvironment() {
+        if (!guessedEnvironments.isEmpty()) {
+            Scalar firstGuess = guessedEnvironments.values().iterator().next();
+            clusterFacts.add(Column.ENVIRONMENT.header(), firstGuess);
+            reportConflictingGuesses();
+            return;
+        }
+        Optional<String> environmentFromName = EnvironmentNames.findInName(clusterFacts.getText("name"));
+        environmentFromName.ifPresent(environment -> clusterFacts.add(Column.ENVIRONMENT.header(), new Scalar(place, environment)));
+        problems.notes()
+                .addGuess(
+                        place,
+                        environmentFromName.map(environment -> "environment '" + environment + "': the cluster is called "
+                                        + Quoted.of(clusterFacts.getText("name")))
+                                .orElse("a cluster counts as production if no file gives its environment"));
+    }
+
+    /**
+     * Reports rows that seem to belong to different environments. Staging often has the same cluster name as
+     * production, and their nodes must not be merged.
+     */
+    private void reportConflictingGuesses() {
+        if (guessedEnvironments.size() > 1) {
+            String environments = String.join(" and in ", guessedEnvironments.keySet());
+            problems.add(
+                    place,
+                    "Cluster " + Quoted.of(name()) + " seems to be in " + environments
+                            + ": if these are several clusters, give them different names; if it is one, set its"
+                            + " environment in a mapping (--mapping FILE): 'values: {environment: production}'");
+        }
+    }
+
+    String name() {
+        return clusterFacts.getText("name");
+    }
+
+    /**
+     * Returns whether a file or the mapping states the environment. A guessed environment never replaces a stored one.
+     */
+    boolean hasExplicitEnvironment() {
+        return explicitEnvironment;
+    }
+
+    private void reportMissingValues() {
+        String name = clusterFacts.has("name") ? Quoted.of(clusterFacts.getText("name")) : "the cluster";
+        if (!clusterFacts.has("name")) {
+            problems.add(
+                    place,
+                    "The files do not name the cluster: set it in a mapping (--mapping FILE), as in 'values: {cluster:"
+                            + " orders}'");
+        }
+        if (!clusterFacts.has("kind")) {
+            problems.add(
+                    place,
+                    "The files do not say whether " + name + " is a cassandra or a kafka cluster: set it in a mapping"
+                            + " (--mapping FILE), as in 'values: {kind: kafka}'");
+        } else if (!clusterFacts.has("version")) {
+            problems.add(
+                    place,
+                    "The files do not say which version " + name + " has: set it in a mapping (--mapping FILE), as in"
+                            + " 'values: {version: 1.2.3}', or import it together with a file that has the version");
+        }
+        if (datacenters.isEmpty()) {
+            problems.add(place, "The files list no node of " + name + ": import them together with one that does");
+        }
+    }
+
+    SourceItem buildTree() {
+        Map<String, Entry> entries = new LinkedHashMap<>(clusterFacts.entries());
+        sizeAssembler.computeTotal(place).ifPresent(size -> putEntry(entries, "dataSize", size));
+        putEntry(entries, "owner", new Mapping(place, owner.entries(), Map.of()));
+        putEntry(entries, "labels", new Mapping(place, labels.entries(), Map.of()));
+        putEntry(entries, "datacenters", new Sequence(place, datacenters.buildTrees(fromTable)));
+        accessAssembler.buildAccess(place).ifPresent(access -> putEntry(entries, "access", access));
+        if (!fromTable && !entries.containsKey("access")) {
+            problems.notes()
+                    .addQuestion(
+                            place,
+                            "Cluster " + Quoted.of(clusterFacts.getText("name"))
+                                    + ": no file says how Convoy can reach it. Write the result to a file (--write"
+                                    + " FILE) and add access.contactPoints");
+        }
+        accessAssembler.buildMetadata(place).ifPresent(metadata -> putEntry(entries, "metadata", metadata));
+        return new Mapping(place, entries, COLUMN_BY_KEY);
+    }
+
+    static void putEntry(Map<String, Entry> entries, String key, SourceItem value) {
+        entries.put(key, new Entry(value.place(), value));
+    }
+}

@@ -1,0 +1,82 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.base.ByteSize;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Determines a cluster's data size: the stated size if there is one, or else the sum of its nodes' loads. */
+final class DataSizeAssembler {
+
+    private final MergedFacts clusterFacts;
+    private final ProblemCollector problems;
+    private final List<Scalar> hostSizes = new ArrayList<>();
+    private final Set<String> countedHosts = new HashSet<>();
+    private long totalLoadBytes;
+
+    DataSizeAssembler(String subject, ProblemCollector problems) {
+        this.clusterFacts = new MergedFacts(subject, problems);
+        this.problems = problems;
+    }
+
+    void add(FactRow row) {
+        row.findValue(Column.LOAD).filter(load -> tryMarkCounted(row)).ifPresent(load -> totalLoadBytes += parseBytes(load));
+        row.findValue(Column.DATA_SIZE).ifPresent(size -> {
+            if (row.isHost() && row.isFromTable()) {
+                hostSizes.add(size);
+            } else {
+                clusterFacts.add("dataSize", size);
+            }
+        });
+    }
+
+    /**
+     * Returns false if the row's host has been counted already. The import may hold output from every node, and each
+     * output lists all nodes.
+     */
+    private boolean tryMarkCounted(FactRow row) {
+        return !row.isHost() || countedHosts.add(row.getText(Column.ADDRESS) + " " + row.getText(Column.HOST));
+    }
+
+    Optional<Scalar> computeTotal(SourceLocation place) {
+        resolveHostSizes();
+        if (clusterFacts.has("dataSize")) {
+            return clusterFacts.entries().values().stream()
+                    .map(entry -> (Scalar) entry.value())
+                    .findFirst();
+        }
+        return totalLoadBytes == 0 ? Optional.empty() : Optional.of(new Scalar(place, totalLoadBytes + "B"));
+    }
+
+    /**
+     * Interprets the {@code data_size} of host rows. If all hosts have the same value, it is the cluster's size;
+     * otherwise the values are summed.
+     */
+    private void resolveHostSizes() {
+        if (hostSizes.isEmpty() || clusterFacts.has("dataSize")) {
+            return;
+        }
+        Scalar first = hostSizes.get(0);
+        if (hostSizes.stream().allMatch(size -> size.text().equals(first.text()))) {
+            if (hostSizes.size() > 1) {
+                problems.notes()
+                        .addGuess(first.place(), "data_size is the same for all hosts: it is the whole cluster's");
+            }
+            clusterFacts.add("dataSize", first);
+        } else {
+            problems.notes().addGuess(first.place(), "data_size differs from host to host: the cluster has their sum");
+            hostSizes.forEach(size -> totalLoadBytes += parseBytes(size));
+        }
+    }
+
+    private long parseBytes(Scalar size) {
+        return problems.tryParse(size.place(), () -> ByteSize.parse(size.text()))
+                .map(ByteSize::bytes)
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,219 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.gathering.NodeAssembler.NodeDraft;
+import io.convoy.inventory.model.Quoted;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Groups the nodes of one cluster into datacenters and racks. Node counts are taken row by row, and named nodes are
+ * merged across files.
+ */
+final class DatacenterAssembler {
+
+    private static final Map<String, String> COLUMN_BY_KEY =
+            Map.of("name", "datacenter", "provider", "provider", "region", "region");
+    private static final Map<String, String> RACK_COLUMNS = Map.of("name", "rack", "nodes", "nodes");
+    private static final Map<String, String> NODE_COLUMNS = Map.of("name", "host", "rack", "rack");
+
+    /** The placeholder for a missing name. Cluster discovery uses the same one. */
+    private static final String UNKNOWN = "unknown";
+
+    private final String subject;
+    private final SourceMapping mapping;
+    private final ProblemCollector problems;
+    private final ValueNormalizer normalizer;
+    private final NodeAssembler nodes;
+    private final Map<String, DatacenterDraft> datacenters = new LinkedHashMap<>();
+    private final Map<List<String>, Scalar> nodeCountsByRack = new HashMap<>();
+    private final Map<String, String> firstSpellings = new HashMap<>();
+
+    private record DatacenterDraft(SourceLocation place, MergedFacts facts, List<SourceItem> racks, List<SourceItem> nodes) {}
+
+    DatacenterAssembler(String subject, SourceMapping mapping, ProblemCollector problems) {
+        this.subject = subject;
+        this.mapping = mapping;
+        this.problems = problems;
+        this.normalizer = new ValueNormalizer(problems.notes());
+        this.nodes = new NodeAssembler(problems);
+    }
+
+    void add(FactRow row) {
+        if (row.isHost()) {
+            checkHostCount(row);
+            nodes.add(row);
+        } else if (!row.getText(Column.NODES).isEmpty() || row.isFromTable()) {
+            addRack(row);
+        }
+    }
+
+    boolean isEmpty() {
+        return datacenters.isEmpty() && nodes.all().isEmpty();
+    }
+
+    private void checkHostCount(FactRow row) {
+        String nodeCount = row.getText(Column.NODES);
+        if (!nodeCount.isEmpty() && !nodeCount.equals("1")) {
+            problems.add(
+                    row.place(), "This row names one host and counts " + Quoted.of(nodeCount) + ": write 1, or nothing");
+        }
+    }
+
+    private void addRack(FactRow row) {
+        DatacenterDraft datacenter = getOrCreateDatacenter(resolveDatacenterName(row), row.place());
+        row.copyValue(Column.DATACENTER, datacenter.facts(), "name");
+        row.findValue(Column.PROVIDER)
+                .ifPresent(fact -> datacenter.facts().add("provider", normalizer.normalize(Column.PROVIDER, fact)));
+        row.copyValue(Column.REGION, datacenter.facts(), "region");
+        MergedFacts rack = new MergedFacts("This rack", problems);
+        row.findValue(Column.RACK).ifPresent(fact -> rack.add("name", normalizer.normalize(Column.RACK, fact)));
+        row.copyValue(Column.NODES, rack, "nodes");
+        row.findValue(Column.NODE_SIZE).ifPresent(fact -> rack.add("nodeSize", normalizer.normalize(Column.NODE_SIZE, fact)));
+        mapping.fillDefault(Column.RACK, rack, "name");
+        mapping.fillDefault(Column.NODE_SIZE, rack, "nodeSize");
+        if (!row.isFromTable() && !rack.has("name")) {
+            rack.add("name", new Scalar(row.place(), UNKNOWN));
+        }
+        if (!isCountedElsewhere(resolveDatacenterName(row), rack, row)) {
+            datacenter.racks().add(new Mapping(row.place(), rack.entries(), RACK_COLUMNS));
+        }
+    }
+
+    /**
+     * Returns whether another file has already counted the nodes of this rack. Reports a problem if the two counts
+     * differ.
+     */
+    private boolean isCountedElsewhere(String datacenter, MergedFacts rack, FactRow row) {
+        List<String> key = List.of(datacenter, rack.getText("name"), rack.getText("nodeSize"));
+        Scalar nodeCount = new Scalar(row.place(), rack.getText("nodes"));
+        Scalar earlierCount = nodeCountsByRack.putIfAbsent(key, nodeCount);
+        if (earlierCount == null || earlierCount.place().fileName().equals(row.place().fileName())) {
+            return false;
+        }
+        if (!earlierCount.text().equals(nodeCount.text())) {
+            problems.add(
+                    row.place(),
+                    "Rack " + Quoted.of(key.get(1)) + " of " + subject + " has " + earlierCount.text() + " nodes in "
+                            + earlierCount.place().describeLine() + " and " + nodeCount.text() + " here: correct one of the files");
+        }
+        return true;
+    }
+
+    /**
+     * Returns the name of the row's datacenter. In tables the first spelling is used for all, because hand-written
+     * names vary in case. Tool output falls back to the region.
+     */
+    private String resolveDatacenterName(FactRow row) {
+        String name = row.getText(Column.DATACENTER);
+        return row.isFromTable()
+                ? firstSpellings.computeIfAbsent(name.toLowerCase(Locale.ROOT), key -> name)
+                : name.isEmpty() ? row.getText(Column.REGION) : name;
+    }
+
+    private DatacenterDraft getOrCreateDatacenter(String name, SourceLocation place) {
+        return datacenters.computeIfAbsent(
+                name,
+                key -> new DatacenterDraft(
+                        place,
+                        new MergedFacts("Datacenter " + Quoted.of(key) + " of " + subject, problems),
+                        new ArrayList<>(),
+                        new ArrayList<>()));
+    }
+
+    /**
+     * Builds the tree of each datacenter. If tool output lacks a provider or region, a question for the operator is
+     * noted.
+     */
+    List<SourceItem> buildTrees(boolean fromTable) {
+        Set<String> datacenterNames = nodes.all().stream()
+                .map(node -> node.getText(Column.DATACENTER))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        String soleDatacenter = datacenterNames.size() == 1 ? datacenterNames.iterator().next() : "";
+        nodes.all().forEach(node -> assignToDatacenter(node, soleDatacenter));
+        return datacenters.entrySet().stream()
+                .map(entry -> buildTree(entry.getKey(), entry.getValue(), fromTable))
+                .toList();
+    }
+
+    private void assignToDatacenter(NodeDraft node, String soleDatacenter) {
+        String statedName = node.getText(Column.DATACENTER);
+        String fallbackName = soleDatacenter.isEmpty() ? node.getText(Column.REGION) : soleDatacenter;
+        DatacenterDraft datacenter = getOrCreateDatacenter(statedName.isEmpty() && !node.fromTable() ? fallbackName : statedName, node.place());
+        Map<String, Entry> facts = node.facts().entries();
+        copyValue(facts, Column.DATACENTER, datacenter.facts(), "name");
+        copyValue(facts, Column.PROVIDER, datacenter.facts(), "provider");
+        copyValue(facts, Column.REGION, datacenter.facts(), "region");
+        MergedFacts nodeFacts = new MergedFacts("This node", problems);
+        nodeFacts.add("name", NodeAssembler.resolveName(node));
+        copyValue(facts, Column.ADDRESS, nodeFacts, "address");
+        copyValue(facts, Column.RACK, nodeFacts, "rack");
+        copyValue(facts, Column.NODE_SIZE, nodeFacts, "nodeSize");
+        mapping.fillDefault(Column.RACK, nodeFacts, "rack");
+        mapping.fillDefault(Column.NODE_SIZE, nodeFacts, "nodeSize");
+        if (!node.fromTable() && !nodeFacts.has("rack")) {
+            nodeFacts.add("rack", new Scalar(node.place(), UNKNOWN));
+        }
+        datacenter.nodes().add(new Mapping(node.place(), nodeFacts.entries(), NODE_COLUMNS));
+    }
+
+    private static void copyValue(Map<String, Entry> facts, Column column, MergedFacts target, String key) {
+        Entry entry = facts.get(column.header());
+        if (entry != null && entry.value() instanceof Scalar scalar) {
+            target.add(key, scalar);
+        }
+    }
+
+    private SourceItem buildTree(String name, DatacenterDraft datacenter, boolean fromTable) {
+        mapping.fillDefault(Column.DATACENTER, datacenter.facts(), "name");
+        mapping.fillDefault(Column.PROVIDER, datacenter.facts(), "provider");
+        mapping.fillDefault(Column.REGION, datacenter.facts(), "region");
+        if (!fromTable) {
+            fillUnknownValues(name, datacenter);
+        }
+        Map<String, Entry> entries = new LinkedHashMap<>(datacenter.facts().entries());
+        boolean hasNamedNodes = !fromTable && !datacenter.nodes().isEmpty();
+        if (hasNamedNodes && !datacenter.racks().isEmpty()) {
+            problems.notes()
+                    .addIgnored(
+                            datacenter.racks().get(0).place(),
+                            "the numbers of nodes: other lines or files name each of them");
+        }
+        if (!datacenter.racks().isEmpty() && !hasNamedNodes) {
+            ClusterAssembler.putEntry(entries, "racks", new Sequence(datacenter.place(), datacenter.racks()));
+        }
+        if (!datacenter.nodes().isEmpty()) {
+            ClusterAssembler.putEntry(entries, "nodes", new Sequence(datacenter.place(), datacenter.nodes()));
+        }
+        return new Mapping(datacenter.place(), entries, fromTable ? COLUMN_BY_KEY : Map.of());
+    }
+
+    private void fillUnknownValues(String name, DatacenterDraft datacenter) {
+        if (!datacenter.facts().has("name")) {
+            datacenter.facts().add("name", new Scalar(datacenter.place(), name.isEmpty() ? UNKNOWN : name));
+        }
+        for (String key : List.of("provider", "region")) {
+            if (!datacenter.facts().has(key)) {
+                datacenter.facts().add(key, new Scalar(datacenter.place(), UNKNOWN));
+                problems.notes()
+                        .addQuestion(
+                                datacenter.place(),
+                                subject + ": no file says its " + key + "; a mapping may, as in 'values: {" + key
+                                        + ": …}'");
+            }
+        }
+    }
+}

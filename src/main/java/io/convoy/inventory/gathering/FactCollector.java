@@ -1,0 +1,168 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.Plurals;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Collects the rows that are read from tables and tool output, and builds one inventory tree from them. Rows of the
+ * same cluster are merged across files.
+ */
+public final class FactCollector {
+
+    /** The estimated memory of a row, including the node that is built from it. */
+    private static final int ROW_BYTES = 2000;
+
+    private final SourceMapping mapping;
+    private final ProblemCollector problems;
+    private final List<FactRow> rows = new ArrayList<>();
+    private final Map<String, Map<Column, Scalar>> variablesByOwner = new HashMap<>();
+    private final Set<String> clustersWithEnvironment = new HashSet<>();
+
+    public FactCollector(SourceMapping mapping, ProblemCollector problems) {
+        this.mapping = mapping;
+        this.problems = problems;
+    }
+
+    public SourceMapping mapping() {
+        return mapping;
+    }
+
+    public ProblemCollector problems() {
+        return problems;
+    }
+
+    public void add(FactRow row) {
+        problems.reserveMemory(ROW_BYTES);
+        rows.add(row);
+    }
+
+    public int rowCount() {
+        return rows.size();
+    }
+
+    /** Stores the Ansible variables of a host or group that another file lists. */
+    public void storeVariables(String hostOrGroup, Map<Column, Scalar> facts) {
+        variablesByOwner.computeIfAbsent(hostOrGroup, key -> new EnumMap<>(Column.class)).putAll(facts);
+    }
+
+    public Map<Column, Scalar> getVariables(String hostOrGroup) {
+        return variablesByOwner.getOrDefault(hostOrGroup, Map.of());
+    }
+
+    /** Returns whether any file has supplied variables for hosts or groups. */
+    public boolean hasVariables() {
+        return !variablesByOwner.isEmpty();
+    }
+
+    public boolean hasOnlyTableRows() {
+        return rows.stream().allMatch(FactRow::isFromTable);
+    }
+
+    /**
+     * Sets an inferred value and notes the reason, unless the row or the mapping already gives a value for the column.
+     */
+    public void guessValue(FactRow row, Column column, String text, String reason) {
+        if (row.getText(column).isEmpty() && mapping.findDefault(column).isEmpty() && !text.isBlank()) {
+            row.setGuessed(column, text);
+            problems.notes().addGuess(row.place(), column.header() + " '" + text + "': " + reason);
+        }
+    }
+
+    /**
+     * Infers the environment from the file's name for all rows from {@code firstRow} on, except those whose cluster
+     * name indicates an environment.
+     */
+    public void guessEnvironmentFromFileName(int firstRow, String fileName) {
+        EnvironmentNames.findInName(fileName).ifPresent(environment -> rows.subList(firstRow, rows.size()).stream()
+                .filter(row -> EnvironmentNames.findInName(row.getText(Column.CLUSTER)).isEmpty())
+                .forEach(row -> guessValue(row, Column.ENVIRONMENT, environment, "inferred from the file's name")));
+    }
+
+    /**
+     * Returns the headers of the columns for which any row states a value. Labels are included in the form {@code
+     * label:app}.
+     */
+    public Set<String> listProvidedColumns() {
+        Set<String> columns = Arrays.stream(Column.values())
+                .filter(column ->
+                        rows.stream().anyMatch(row -> !row.getText(column).isEmpty() && !row.isGuessed(column)))
+                .map(Column::header)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (FactRow row : rows) {
+            row.labels().keySet().forEach(label -> columns.add("label:" + label));
+        }
+        return columns;
+    }
+
+    /**
+     * Returns the clusters whose environment was stated rather than guessed. The set is filled by {@link
+     * #buildDocument}.
+     */
+    public Set<String> clustersWithEnvironment() {
+        return Set.copyOf(clustersWithEnvironment);
+    }
+
+    /** Summarizes the rows from {@code firstRow} on, as in {@code 3 entries with address, rack}. */
+    public String summarizeRows(int firstRow) {
+        List<FactRow> summarizedRows = rows.subList(firstRow, rows.size());
+        String columns = Arrays.stream(Column.values())
+                .filter(column ->
+                        summarizedRows.stream().anyMatch(row -> !row.getText(column).isEmpty()))
+                .map(Column::header)
+                .collect(Collectors.joining(", "));
+        return Plurals.format(summarizedRows.size(), "entry", "entries") + " with " + columns;
+    }
+
+    /**
+     * Builds the tree that a native inventory file would have, or throws a {@code Refusal} if required values are
+     * missing.
+     */
+    public SourceItem buildDocument(String fleetName) {
+        ClusterNameResolver names = new ClusterNameResolver(mapping, rows, problems.notes());
+        Map<String, ClusterAssembler> clusters = new LinkedHashMap<>();
+        for (FactRow row : rows) {
+            clusters.computeIfAbsent(names.resolve(row), name -> new ClusterAssembler(row, name, mapping, problems))
+                    .add(row);
+        }
+        int problemsBefore = problems.count();
+        clusters.values().forEach(cluster -> cluster.fillMissingValues(mapping));
+        clusters.values().stream()
+                .filter(ClusterAssembler::hasExplicitEnvironment)
+                .forEach(cluster -> clustersWithEnvironment.add(cluster.name()));
+        if (problems.count() > problemsBefore) {
+            throw problems.toRefusal();
+        }
+        return buildDocument(
+                fleetName, clusters.values().stream().map(ClusterAssembler::buildTree).toList());
+    }
+
+    private SourceItem buildDocument(String fleetName, List<SourceItem> clusters) {
+        SourceLocation place = SourceLocation.root(1, 1);
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        entries.put("apiVersion", toEntry(new Scalar(place, "convoy/v1")));
+        entries.put("kind", toEntry(new Scalar(place, "Inventory")));
+        entries.put("fleet", toEntry(new Scalar(place, fleetName)));
+        entries.put("clusters", toEntry(new Sequence(place, clusters)));
+        return new Mapping(place, entries, Map.of());
+    }
+
+    private static Entry toEntry(SourceItem item) {
+        return new Entry(item.place(), item);
+    }
+}

@@ -1,0 +1,78 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.Quoted;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The values that several rows or files give for one subject, such as a cluster or a node. Conflicting values are
+ * reported as problems.
+ */
+final class MergedFacts {
+
+    private final String subject;
+    private final ProblemCollector problems;
+    private final Map<String, Scalar> facts = new LinkedHashMap<>();
+    private final Set<String> droppedKeys = new HashSet<>();
+    private boolean mayDiffer;
+
+    MergedFacts(String subject, ProblemCollector problems) {
+        this.subject = subject;
+        this.problems = problems;
+    }
+
+    /**
+     * Tolerates conflicting values from now on. A key whose values conflict is taken to describe hosts rather than the
+     * cluster, and is dropped with a note.
+     */
+    void allowDifferences() {
+        mayDiffer = true;
+    }
+
+    void add(String key, Scalar fact) {
+        if (droppedKeys.contains(key)) {
+            return;
+        }
+        Scalar existing = facts.putIfAbsent(key, fact);
+        boolean isConsistent = existing == null || existing.text().equalsIgnoreCase(fact.text());
+        if (!isConsistent && mayDiffer) {
+            droppedKeys.add(key);
+            facts.remove(key);
+            problems.notes()
+                    .addIgnored(fact.place(), "column " + Quoted.of(key) + " differs from host to host and is no label");
+        } else if (!isConsistent) {
+            reportConflict(key, existing, fact);
+        }
+    }
+
+    private void reportConflict(String key, Scalar existing, Scalar fact) {
+        boolean sameFile = existing.place().fileName().equals(fact.place().fileName());
+        problems.add(
+                fact.place(),
+                subject + " has " + key + " " + Quoted.of(existing.text()) + " in "
+                        + existing.place().describeLine() + " and " + Quoted.of(fact.text())
+                        + " here: write the same in all its "
+                        + (sameFile ? "rows" : "files"));
+    }
+
+    boolean has(String key) {
+        return facts.containsKey(key);
+    }
+
+    String getText(String key) {
+        Scalar fact = facts.get(key);
+        return fact == null ? "" : fact.text();
+    }
+
+    Map<String, Entry> entries() {
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        facts.forEach((key, value) -> entries.put(key, new Entry(value.place(), value)));
+        return Collections.unmodifiableMap(entries);
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.inventory.gathering;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Extracts the version number from the notations of packages, images and providers, such as {@code
+ * apache-cassandra-4.1.10}, {@code kafka_2.13-3.6.1} and {@code 3.7.x.kraft}.
+ */
+public final class VersionExtractor {
+
+    /** Captures the version that follows the product's name and, if present, the Scala version. */
+    private static final Pattern PREFIXED_VERSION = Pattern.compile(
+            "(?i)(?:.*(?:cassandra|kafka)[\\s:_-]*)?(?:(?:scala[ _-]?)?2\\.1[0-3][-_])?v?[.\\s]*(\\d.*)");
+
+    /** Matches suffixes such as build numbers, remarks and modes, which do not affect the software's capabilities. */
+    private static final Pattern IGNORED_SUFFIX =
+            Pattern.compile("(?i)(\\.(x|\\*|ic\\d+)(?!\\w).*|[.\\s-]+(kraft|tiered)(?!\\w).*|-iv\\d+|\\s*\\(.*)$");
+
+    /** Matches a version such as {@code 4-1-10}, as written in Google Cloud labels, which cannot contain dots. */
+    private static final Pattern VERSION_WITHOUT_DOTS = Pattern.compile("\\d{1,2}([-_]\\d{1,3}){1,2}");
+
+    private static final int MAX_LENGTH = 128;
+
+    private VersionExtractor() {}
+
+    /** Returns the plain version number. Text without a version is returned unchanged. */
+    public static String extractNumber(String text) {
+        if (text.length() < MAX_LENGTH && VERSION_WITHOUT_DOTS.matcher(text).matches()) {
+            return text.replaceAll("[-_]", ".");
+        }
+        Matcher matcher = PREFIXED_VERSION.matcher(text);
+        return text.length() > MAX_LENGTH || !matcher.matches()
+                ? text
+                : IGNORED_SUFFIX.matcher(matcher.group(1)).replaceFirst("");
+    }
+}

@@ -1,0 +1,19 @@
+package io.convoy.inventory.model;
+
+import java.util.Locale;
+
+/** The software that a cluster runs. */
+public enum ClusterKind {
+    CASSANDRA,
+    KAFKA;
+
+    /** Reads {@code cassandra} or {@code kafka}, in any case. */
+    public static ClusterKind parse(String text) {
+        return ValueSyntax.parseEnum(ClusterKind.class, "a kind of cluster", text);
+    }
+
+    /** Returns the lower-case name that files and the API use. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

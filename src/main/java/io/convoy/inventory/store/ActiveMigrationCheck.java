@@ -1,0 +1,55 @@
+package io.convoy.inventory.store;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import io.convoy.inventory.store.ImportResult.ChangedCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Prevents an import from removing a cluster that is being migrated, or from changing its nodes or target. It performs
+ * no I/O.
+ */
+final class ActiveMigrationCheck {
+
+    private ActiveMigrationCheck() {}
+
+    /**
+     * Rejects the import if it would remove or redirect a cluster that is in use.
+     *
+     * @param findUsage describes what a cluster is in use for; returns empty if it is not in use
+     */
+    static void rejectIfInUse(ImportResult result, Function<ClusterName, Optional<String>> findUsage) {
+        List<Problem> problems = new ArrayList<>();
+        Stream<ClusterName> affectedClusters = Stream.concat(
+                result.removed().stream(),
+                result.changed().stream().filter(ActiveMigrationCheck::changesNodesOrTarget).map(ChangedCluster::name));
+        affectedClusters.forEach(name -> findUsage.apply(name)
+                .ifPresent(usage -> problems.add(Problem.at(
+                        "",
+                        "Cluster '" + name + "' would be " + describeEffect(result, name) + ", and " + usage
+                                + ": wait until it has ended, or roll it back first"))));
+        if (!problems.isEmpty()) {
+            throw Refusal.conflict(
+                    "The import would change clusters that are being moved; nothing was stored", problems);
+        }
+    }
+
+    private static String describeEffect(ImportResult result, ClusterName name) {
+        return result.removed().contains(name) ? "removed" : "given other nodes or another target";
+    }
+
+    /**
+     * Returns whether the change affects the datacenters or the target. Owners, labels and access settings may change
+     * during a migration.
+     */
+    private static boolean changesNodesOrTarget(ChangedCluster changed) {
+        return changed.facts().stream()
+                .anyMatch(fact ->
+                        fact.fact().startsWith("datacenters") || fact.fact().startsWith("target"));
+    }
+}

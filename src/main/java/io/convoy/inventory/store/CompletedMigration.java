@@ -1,0 +1,187 @@
+package io.convoy.inventory.store;
+
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterProfile;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Ownership;
+import io.convoy.inventory.model.NodeRoute;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A migration that has succeeded, from which the cluster's new inventory entry is derived.
+ *
+ * @param before the cluster as it was planned, with its target
+ * @param strategy the strategy that was used, even if the inventory left the choice to Convoy
+ */
+record CompletedMigration(Cluster before, String strategy) {
+
+    /** The strategies that create a new Kafka cluster, which always uses KRaft. */
+    private static final Set<String> TWO_CLUSTER_STRATEGIES = Set.of("kafka-mirror-maker", "kafka-drain-out");
+
+    /** Returns whether the migration has changed the cluster's nodes. */
+    boolean hasNewNodes() {
+        return !listTargetDatacenters(before).isEmpty();
+    }
+
+    /**
+     * Returns the cluster as it is after the migration, without a target.
+     *
+     * @param observedAddresses the addresses of the cluster's members, used if the inventory names no node addresses
+     */
+    Cluster toMigratedCluster(List<String> observedAddresses) {
+        MigrationTarget target = before.target().orElseThrow();
+        List<Datacenter> datacenters = Stream.concat(
+                        before.datacenters().stream().filter(datacenter -> !isRetired(datacenter)),
+                        target.datacenters().stream().map(TargetDatacenter::datacenter))
+                .toList();
+        Optional<Access> access = accessAfter(target, datacenters, observedAddresses);
+        Map<String, String> labels = new TreeMap<>(before.labels());
+        labels.remove(KafkaCluster.MANAGED_BY_LABEL);
+        ClusterProfile profile = new ClusterProfile(
+                before.name(),
+                target.provisioning().version().orElse(before.version()),
+                new Ownership(before.environment(), before.tier(), before.owner(), labels),
+                before.dataSize());
+        return before.match(
+                cassandra -> new CassandraCluster(profile, datacenters, access, Optional.empty()),
+                kafka ->
+                        new KafkaCluster(profile, datacenters, access, Optional.empty(), metadataAfter(kafka, target)));
+    }
+
+    /**
+     * Returns the cluster with its datacenters and target from before the migration, but with its current owner, tier
+     * and labels.
+     */
+    Cluster asPlanned(Cluster current) {
+        ClusterProfile profile = new ClusterProfile(
+                before.name(), before.version(), current.profile().standing(), current.dataSize());
+        return before.match(
+                cassandra -> new CassandraCluster(profile, before.datacenters(), before.access(), before.target()),
+                kafka -> new KafkaCluster(
+                        profile, before.datacenters(), before.access(), before.target(), kafka.metadata()));
+    }
+
+    /**
+     * Recognises a file that was not updated after the migration: it has the old datacenters, and the same target or
+     * none.
+     *
+     * @return this migration with all other values taken from the file; empty if the file is not stale
+     */
+    Optional<CompletedMigration> matchStaleImport(Cluster imported) {
+        boolean hasOldDatacenters = imported.kind() == before.kind()
+                && collectNames(imported.datacenters().stream()).equals(collectNames(before.datacenters().stream()));
+        if (!hasOldDatacenters) {
+            return Optional.empty();
+        }
+        if (imported.target().isEmpty()) {
+            return Optional.of(new CompletedMigration(asPlanned(imported), strategy));
+        }
+        return collectNames(listTargetDatacenters(imported).stream().map(TargetDatacenter::datacenter))
+                        .equals(collectNames(listTargetDatacenters(before).stream().map(TargetDatacenter::datacenter)))
+                ? Optional.of(new CompletedMigration(imported, strategy))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether the migration has retired the datacenter. A Kafka cluster always leaves one: its first, unless
+     * the target names another.
+     */
+    private boolean isRetired(Datacenter datacenter) {
+        Optional<String> implicitlyReplaced = before.kind() == ClusterKind.KAFKA
+                ? Optional.of(before.datacenters().get(0).name())
+                : Optional.empty();
+        return listTargetDatacenters(before).stream()
+                .anyMatch(planned -> planned.replaces().or(() -> implicitlyReplaced).equals(Optional.of(datacenter.name())));
+    }
+
+    private Optional<Access> accessAfter(MigrationTarget target, List<Datacenter> datacenters, List<String> observedAddresses) {
+        if (before.movesToKubernetes()) {
+            return target.access().map(this::completeWithOldLogins);
+        }
+        Optional<Access> targetAccess = target.access().filter(ignored -> TWO_CLUSTER_STRATEGIES.contains(strategy));
+        if (targetAccess.filter(access -> !access.contactPoints().isEmpty()).isPresent()) {
+            return targetAccess;
+        }
+        List<String> inventoryAddresses = datacenters.stream()
+                .flatMap(datacenter -> datacenter.nodes(before.name()).stream())
+                .flatMap(node -> node.address().stream())
+                .toList();
+        return targetAccess.or(before::access)
+                .map(access -> new Access(
+                        contactPointsAfter(target, inventoryAddresses.isEmpty() ? observedAddresses : inventoryAddresses),
+                        access.credentials(),
+                        access.jmx(),
+                        access.security(),
+                        access.route(),
+                        access.kubernetes(),
+                        access.reaper()));
+    }
+
+    private List<Endpoint> contactPointsAfter(MigrationTarget target, List<String> addresses) {
+        List<Endpoint> oldContactPoints = before.access().map(Access::contactPoints).orElse(List.of());
+        if (oldContactPoints.isEmpty()
+                || addresses.isEmpty()
+                || before.datacenters().stream().noneMatch(this::isRetired)) {
+            return oldContactPoints;
+        }
+        int port = Optional.ofNullable(target.provisioning().settings().get("native_transport_port"))
+                .filter(configuredPort -> configuredPort.matches("[1-9]\\d{0,4}") && Integer.parseInt(configuredPort) <= 65_535)
+                .map(Integer::parseInt)
+                .orElse(oldContactPoints.get(0).port());
+        return addresses.stream()
+                .limit(Math.max(3, oldContactPoints.size()))
+                .map(address -> new Endpoint(address, port))
+                .toList();
+    }
+
+    /**
+     * Fills the target's missing access settings from the source. The new K8ssandraCluster has joined the old ring, so
+     * the same logins are valid. Its pods' addresses are looked up in Kubernetes.
+     */
+    private Access completeWithOldLogins(Access targetAccess) {
+        return before.access()
+                .map(oldAccess -> new Access(
+                        targetAccess.contactPoints(),
+                        targetAccess.credentials().or(oldAccess::credentials),
+                        targetAccess.jmx().or(oldAccess::jmx),
+                        targetAccess.security(),
+                        targetAccess.route().equals(NodeRoute.DIRECT) ? oldAccess.route() : targetAccess.route(),
+                        targetAccess.kubernetes(),
+                        targetAccess.reaper()))
+                .orElse(targetAccess);
+    }
+
+    private Optional<KafkaMetadata> metadataAfter(KafkaCluster kafka, MigrationTarget target) {
+        if (TWO_CLUSTER_STRATEGIES.contains(strategy)) {
+            return Optional.of(KafkaMetadata.KRAFT);
+        }
+        return kafka.metadata()
+                .map(oldMetadata -> oldMetadata.mode() == KafkaMetadata.Mode.KRAFT
+                                || target.zookeeperServers().isEmpty()
+                        ? oldMetadata
+                        : new KafkaMetadata(
+                                oldMetadata.mode(), target.zookeeperServers(), oldMetadata.chroot(), List.of(), oldMetadata.credentials()));
+    }
+
+    private static List<TargetDatacenter> listTargetDatacenters(Cluster cluster) {
+        return cluster.target().map(MigrationTarget::datacenters).orElse(List.of());
+    }
+
+    private static Set<String> collectNames(Stream<Datacenter> datacenters) {
+        return datacenters.map(Datacenter::name).collect(Collectors.toSet());
+    }
+}

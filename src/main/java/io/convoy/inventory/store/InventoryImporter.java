@@ -1,0 +1,197 @@
+package io.convoy.inventory.store;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.base.ByteSize;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Digest;
+import io.convoy.base.Refusal;
+import io.convoy.inventory.binding.InventoryReader;
+import io.convoy.inventory.binding.InventoryReader.ReadResult;
+import io.convoy.inventory.binding.SourceKind;
+import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.file.SourceReport;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Fleet;
+import io.convoy.inventory.store.FleetUpdate.PendingCluster;
+import io.convoy.inventory.store.ImportResult.ChangedCluster;
+import io.convoy.inventory.store.MigratedClusterStore.ReconciledFleet;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.transaction.Transactional;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Imports files into the stored inventory, atomically in one transaction.
+ *
+ * <p>Clusters that the files do not name are kept, unless their removal is requested. Stored values that the files'
+ * format cannot express are kept too. An import that changes nothing writes nothing, not even an audit entry.
+ */
+@ApplicationScoped
+public class InventoryImporter {
+
+    private final InventoryReader reader;
+    private final FleetStore fleetStore;
+    private final ClusterHistory history;
+    private final MigratedClusterStore migratedClusters;
+    private final AuditLog audit;
+    private final Instance<ClusterUsageCheck> usageChecks;
+
+    InventoryImporter(
+            InventoryConfig config,
+            FleetStore fleetStore,
+            ClusterHistory history,
+            MigratedClusterStore migratedClusters,
+            AuditLog audit,
+            @Any Instance<ClusterUsageCheck> usageChecks) {
+        this.reader = new InventoryReader(new ByteSize(config.maxFileSize().asLongValue()));
+        this.fleetStore = fleetStore;
+        this.history = history;
+        this.migratedClusters = migratedClusters;
+        this.audit = audit;
+        this.usageChecks = usageChecks;
+    }
+
+    /**
+     * Returns what an import would do, without storing anything. Unlike a real import, it needs no confirmation for a
+     * large removal.
+     *
+     * @param fleetName the fleet's name for formats that cannot specify one, which is all but the native format;
+     *     {@value Fleet#DEFAULT_NAME} if empty
+     */
+    @Transactional
+    public ImportResult previewImport(ImportSources sources, Optional<String> fleetName, RemovalPolicy removal) {
+        return buildResult(readSources(sources, fleetName), removal, true);
+    }
+
+    /** Parses the files into a fleet, without merging it with the stored inventory. */
+    public Fleet readFleet(ImportSources sources, Optional<String> fleetName) {
+        return readSources(sources, fleetName).fleet();
+    }
+
+    /**
+     * Imports the files.
+     *
+     * @throws io.convoy.base.Refusal if the files have problems, if a cluster under migration would be removed or get
+     *     different nodes, or if a large removal was not confirmed; nothing is stored in these cases
+     */
+    @Transactional
+    public ImportResult importFleet(Actor actor, ImportSources sources, Optional<String> fleetName, RemovalPolicy removal) {
+        // Parse before taking the lock, because a large file takes a long time.
+        ReadResult readResult = readSources(sources, fleetName);
+        fleetStore.lockTable();
+        ReconciledFleet reconciled = reconcile(readResult);
+        FleetUpdate update = FleetUpdate.between(fleetStore.listDigests(), reconciled.fleet());
+        ImportResult result = buildResult(update, buildReport(readResult, reconciled), removal, false);
+        removal.requireConfirmation(result.removed().size(), update.previousSize());
+        if (!result.changesNothing()) {
+            fleetStore.deleteClusters(result.removed());
+            fleetStore.applyUpdate(update);
+            migratedClusters.forgetMigrationsOfRetargeted(update);
+            result.changed().forEach(changed -> history.recordChange(changed, actor));
+            audit.record(actor, "inventory.imported", "fleet:" + result.fleet(), auditDetails(result, sources));
+        }
+        return result;
+    }
+
+    /** Imports one file of a known format, without removing any cluster. */
+    @Transactional
+    public ImportResult importFleet(Actor actor, ImportFormat format, byte[] file, Optional<String> fleetName) {
+        return importFleet(actor, ImportSources.of(file, format), fleetName, RemovalPolicy.NONE);
+    }
+
+    private ReadResult readSources(ImportSources sources, Optional<String> fleetName) {
+        return reader.readWithReport(sources, fleetName.orElse(Fleet.DEFAULT_NAME));
+    }
+
+    private ImportResult buildResult(ReadResult readResult, RemovalPolicy removal, boolean dryRun) {
+        ReconciledFleet reconciled = reconcile(readResult);
+        return buildResult(
+                FleetUpdate.between(fleetStore.listDigests(), reconciled.fleet()), buildReport(readResult, reconciled), removal, dryRun);
+    }
+
+    private ReconciledFleet reconcile(ReadResult readResult) {
+        return migratedClusters.reconcileStaleImport(readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult));
+    }
+
+    private static SourceReport buildReport(ReadResult readResult, ReconciledFleet reconciled) {
+        SourceReport sourceReport = readResult.report();
+        Stream<String> staleNotes = reconciled.staleClusters().stream()
+                .map(name -> "the old datacenters of cluster '" + name
+                        + "': it has moved, and the stored inventory describes its new" + " side. GET /api/v1/clusters/"
+                        + name + " returns that entry");
+        return new SourceReport(
+                sourceReport.recognisedAs(),
+                sourceReport.understood(),
+                sourceReport.guessed(),
+                Stream.concat(sourceReport.ignored().stream(), staleNotes).toList(),
+                sourceReport.questions());
+    }
+
+    private Fleet mergeWithStored(ReadResult readResult) {
+        Map<ClusterName, Cluster> storedClusters = fleetStore.findStoredClusters(readResult.fleet());
+        return new Fleet(
+                readResult.fleet().name(),
+                readResult.fleet().clusters().stream()
+                        .map(imported -> mergeWithStored(imported, storedClusters.getOrDefault(imported.name(), imported), readResult))
+                        .toList());
+    }
+
+    private static Cluster mergeWithStored(Cluster imported, Cluster stored, ReadResult readResult) {
+        try {
+            boolean hasExplicitEnvironment = readResult.hasExplicitEnvironment(imported.name());
+            return StoredValueMerger.merge(imported, stored, readResult.origin(), readResult.providedColumns(), hasExplicitEnvironment);
+        } catch (IllegalArgumentException e) {
+            throw Refusal.invalid(
+                    "The stored target of cluster '" + imported.name() + "' does not fit what was read: " + e.getMessage()
+                            + ". Write what was read to an inventory file (--write FILE), correct the target there, and import that",
+                    List.of());
+        }
+    }
+
+    private ImportResult buildResult(FleetUpdate update, SourceReport report, RemovalPolicy removal, boolean dryRun) {
+        Map<ClusterName, String> summaries = fleetStore.summarizeClusters(update.missing());
+        update.added().forEach(draft -> summaries.put(draft.name(), ClusterSummaryText.summarize(draft.cluster())));
+        ImportResult result = new ImportResult(
+                update.fleet(),
+                update.added().stream().map(PendingCluster::name).toList(),
+                fleetStore.computeChanges(update),
+                removal.requested() ? update.missing() : List.of(),
+                removal.requested() ? List.of() : update.missing(),
+                update.unchanged(),
+                summaries,
+                report,
+                dryRun);
+        ActiveMigrationCheck.rejectIfInUse(result, this::findUsage);
+        return result;
+    }
+
+    private Optional<String> findUsage(ClusterName cluster) {
+        return usageChecks.stream().flatMap(usageCheck -> usageCheck.of(cluster).stream()).findFirst();
+    }
+
+    private static Map<String, Object> auditDetails(ImportResult result, ImportSources sources) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        List<String> fileDigests = sources.files().stream()
+                .map(file -> Digest.of(file.content()).value())
+                .toList();
+        details.put("file", fileDigests.size() == 1 ? fileDigests.get(0) : String.join(" ", fileDigests));
+        details.put("added", toStrings(result.added()));
+        details.put(
+                "changed",
+                toStrings(result.changed().stream().map(ChangedCluster::name).toList()));
+        details.put("removed", toStrings(result.removed()));
+        details.put("unchanged", result.unchanged());
+        return details;
+    }
+
+    private static List<String> toStrings(List<ClusterName> names) {
+        return names.stream().map(ClusterName::value).toList();
+    }
+}

@@ -1,0 +1,156 @@
+package io.convoy.inventory.store;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.audit.PartialReadResult;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.document.ClusterDocument;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.Fleet;
+import io.convoy.inventory.store.FleetUpdate.PendingCluster;
+import io.convoy.inventory.store.ImportResult.ChangedCluster;
+import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Updates a cluster's inventory entry to its target when its migration has succeeded, and remembers the previous entry.
+ *
+ * <p>The program continues to see the cluster as it was planned. Otherwise a wave that selects {@code provider=aws}
+ * would lose each cluster that has left AWS, along with its progress and its dependencies.
+ */
+@ApplicationScoped
+public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, String> {
+
+    private final InventoryStore inventory;
+    private final FleetStore fleetStore;
+    private final ClusterHistory history;
+    private final AuditLog audit;
+    private final ParsedClusterCache parseCache = new ParsedClusterCache();
+
+    MigratedClusterStore(InventoryStore inventory, FleetStore fleetStore, ClusterHistory history, AuditLog audit) {
+        this.inventory = inventory;
+        this.fleetStore = fleetStore;
+        this.history = history;
+        this.audit = audit;
+    }
+
+    /**
+     * Makes the stored cluster describe its new nodes. Call this before the transaction writes any audit entry, because
+     * an import locks the cluster table first and the audit record second.
+     *
+     * @param observedAddresses the addresses of the cluster's members, used if the inventory names no node addresses
+     */
+    @Transactional(TxType.MANDATORY)
+    public void recordMigration(ClusterName name, String strategy, List<String> observedAddresses) {
+        if (inventory
+                .find(name)
+                .filter(cluster -> new CompletedMigration(cluster, strategy).hasNewNodes())
+                .isEmpty()) {
+            return;
+        }
+        fleetStore.lockTable();
+        StoredCluster stored = inventory.get(name);
+        CompletedMigration migration = new CompletedMigration(stored.cluster(), strategy);
+        FleetUpdate update = new FleetUpdate(
+                stored.fleet(), List.of(), List.of(PendingCluster.of(migration.toMigratedCluster(observedAddresses))), List.of(), 0);
+        List<ChangedCluster> changes = fleetStore.computeChanges(update);
+        fleetStore.applyUpdate(update);
+        storePreviousState(migration);
+        changes.forEach(changed -> history.recordChange(changed, Actor.CONVOY));
+        audit.record(Actor.CONVOY, "inventory.moved", name.value(), Map.of("strategy", strategy));
+    }
+
+    /** Returns the clusters, with each migrated one replaced by its state at planning time. */
+    @Transactional
+    public List<Cluster> asPlanned(List<Cluster> clusters) {
+        Map<ClusterName, CompletedMigration> migrations = clusters.size() == 1
+                ? findMigrations("and name = ?1", clusters.get(0).name().value())
+                : findMigrations("");
+        return clusters.stream()
+                .map(cluster -> Optional.ofNullable(migrations.get(cluster.name()))
+                        .map(migration -> migration.asPlanned(cluster))
+                        .orElse(cluster))
+                .toList();
+    }
+
+    /**
+     * An imported fleet in which stale entries of migrated clusters have been brought up to date.
+     *
+     * @param staleClusters the clusters for which the file still describes the old datacenters
+     */
+    record ReconciledFleet(Fleet fleet, List<ClusterName> staleClusters) {}
+
+    /**
+     * Updates stale entries in an imported fleet, so that a file from before a migration cannot point Convoy at deleted
+     * nodes again.
+     */
+    ReconciledFleet reconcileStaleImport(Fleet fleet) {
+        Map<ClusterName, CompletedMigration> migrations = findMigrations("");
+        List<Cluster> clusters = new ArrayList<>();
+        List<ClusterName> staleClusters = new ArrayList<>();
+        for (Cluster imported : fleet.clusters()) {
+            Optional<CompletedMigration> staleMatch =
+                    Optional.ofNullable(migrations.get(imported.name())).flatMap(migration -> migration.matchStaleImport(imported));
+            staleMatch.ifPresent(migration -> staleClusters.add(imported.name()));
+            clusters.add(staleMatch.map(migration -> migration.toMigratedCluster(storedAddresses(imported.name())))
+                    .orElse(imported));
+        }
+        return new ReconciledFleet(new Fleet(fleet.name(), clusters), staleClusters);
+    }
+
+    /**
+     * Forgets the last migration of each cluster to which an import has given a new target. The cluster is about to
+     * migrate again, so the program must see its current state.
+     */
+    void forgetMigrationsOfRetargeted(FleetUpdate update) {
+        Set<ClusterName> migratedNames = findMigrations("").keySet();
+        update.changed().stream()
+                .filter(draft ->
+                        migratedNames.contains(draft.name()) && draft.cluster().target().isPresent())
+                .map(draft -> findById(draft.name().value()))
+                .forEach(row -> {
+                    row.movedFrom = null;
+                    row.movedBy = null;
+                });
+    }
+
+    private void storePreviousState(CompletedMigration migration) {
+        ClusterRow row = findById(migration.before().name().value());
+        row.movedFrom = ClusterDocument.of(migration.before()).json();
+        row.movedBy = migration.strategy();
+    }
+
+    private List<String> storedAddresses(ClusterName name) {
+        return inventory.find(name).flatMap(Cluster::access).stream()
+                .flatMap(access -> access.contactPoints().stream())
+                .map(Endpoint::host)
+                .toList();
+    }
+
+    private Map<ClusterName, CompletedMigration> findMigrations(String condition, String... parameters) {
+        var query = getEntityManager()
+                .createQuery(
+                        "select name, movedFrom, movedBy from ClusterRow where movedFrom is not null " + condition,
+                        Object[].class);
+        for (int i = 0; i < parameters.length; i++) {
+            query.setParameter(i + 1, parameters[i]);
+        }
+        return PartialReadResult.readRows("cluster", query.getResultStream(), row -> (String) row[0], this::readMigration).values().stream()
+                .collect(Collectors.toMap(migration -> migration.before().name(), migration -> migration));
+    }
+
+    private CompletedMigration readMigration(Object[] row) {
+        ClusterDocument document = new ClusterDocument((String) row[1]);
+        return new CompletedMigration(
+                parseCache.getOrParse(new ClusterName((String) row[0]), document.digest(), document), (String) row[2]);
+    }
+}

@@ -1,0 +1,91 @@
+package io.convoy.inventory.store;
+
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.NamedNodes;
+import io.convoy.inventory.model.Node;
+import io.convoy.inventory.model.NodeLayout;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Preserves a stored datacenter's racks and dedicated controllers when an imported source does not provide them. It
+ * performs no I/O.
+ */
+record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter stored) {
+
+    /** The rack list that a table without a rack column produces. */
+    private static final List<String> UNKNOWN_RACKS = List.of("unknown");
+
+    static List<Datacenter> mergeDatacenters(Cluster imported, Cluster stored) {
+        Map<String, Datacenter> storedByName =
+                stored.datacenters().stream().collect(Collectors.toMap(Datacenter::name, datacenter -> datacenter));
+        return imported.datacenters().stream()
+                .map(datacenter -> mergeDatacenter(imported.name(), datacenter, storedByName))
+                .toList();
+    }
+
+    private static Datacenter mergeDatacenter(ClusterName cluster, Datacenter imported, Map<String, Datacenter> storedByName) {
+        Datacenter stored = storedByName.getOrDefault(imported.name(), imported);
+        return new StoredLayoutMerger(cluster, imported, stored).merge();
+    }
+
+    Datacenter merge() {
+        NodeLayout layout = imported.layout().racks().equals(UNKNOWN_RACKS) ? restoreRacks() : imported.layout();
+        Optional<NodeLayout> controllers = imported.controllers().or(() -> findReusableControllers(layout));
+        return new Datacenter(imported.name(), imported.provider(), imported.region(), layout, controllers);
+    }
+
+    /**
+     * Returns the stored controllers if they use the same notation as the nodes and are not among the imported nodes.
+     * Some sources list controllers as if they were brokers.
+     */
+    private Optional<NodeLayout> findReusableControllers(NodeLayout nodes) {
+        return stored.controllers()
+                .filter(storedControllers -> storedControllers.getClass().equals(nodes.getClass()))
+                .filter(storedControllers -> !areControllersListedAsNodes());
+    }
+
+    /** Restores the stored racks for nodes that are unchanged. The rack of a new node stays unknown. */
+    private NodeLayout restoreRacks() {
+        if (imported.layout() instanceof NamedNodes named) {
+            return new NamedNodes(named.nodes().stream().map(this::restoreRack).toList());
+        }
+        Set<String> sizes = collectNodeSizes(imported);
+        boolean hasSameSizes = sizes.isEmpty() || sizes.equals(collectNodeSizes(stored));
+        return hasSameSizes && imported.nodeCount() == stored.nodeCount() ? stored.layout() : imported.layout();
+    }
+
+    private Node restoreRack(Node node) {
+        return stored.nodes(cluster).stream()
+                .filter(storedNode -> storedNode.name().equals(node.name()))
+                .findFirst()
+                .map(storedNode -> new Node(node.name(), node.address(), storedNode.rack(), node.nodeSize()))
+                .orElse(node);
+    }
+
+    private static Set<String> collectNodeSizes(Datacenter datacenter) {
+        return datacenter.layout().nodeSizes().collect(Collectors.toSet());
+    }
+
+    private boolean areControllersListedAsNodes() {
+        Set<String> nodes = collectNamesAndAddresses(imported.nodes(cluster));
+        Set<String> controllers = collectNamesAndAddresses(stored.controllerNodes(cluster));
+        return !Collections.disjoint(nodes, controllers);
+    }
+
+    private static Set<String> collectNamesAndAddresses(List<Node> nodes) {
+        Set<String> names = new HashSet<>();
+        for (Node node : nodes) {
+            names.add(node.name());
+            node.address().ifPresent(names::add);
+        }
+        return names;
+    }
+}

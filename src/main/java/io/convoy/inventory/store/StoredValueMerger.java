@@ -1,0 +1,118 @@
+package io.convoy.inventory.store;
+
+import io.convoy.inventory.binding.SourceKind;
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterProfile;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Environment;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.inventory.model.Owner;
+import io.convoy.inventory.model.Ownership;
+import io.convoy.inventory.model.MigrationTarget;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Preserves the values of a stored cluster that an imported source does not provide. It performs no I/O.
+ *
+ * <p>For example, {@code nodetool} knows the nodes but neither the owner nor the target, and a table without an
+ * environment column must not reset a cluster to production.
+ */
+final class StoredValueMerger {
+
+    private final Cluster stored;
+    private final SourceKind origin;
+    private final Set<String> providedColumns;
+    private final boolean hasExplicitEnvironment;
+
+    private StoredValueMerger(Cluster stored, SourceKind origin, Set<String> providedColumns, boolean hasExplicitEnvironment) {
+        this.stored = stored;
+        this.origin = origin;
+        this.providedColumns = providedColumns;
+        this.hasExplicitEnvironment = hasExplicitEnvironment;
+    }
+
+    /**
+     * Returns the imported cluster, completed with stored values.
+     *
+     * @param providedColumns the columns for which the source has any value
+     * @param hasExplicitEnvironment whether the source states this cluster's environment, rather than Convoy guessing
+     *     it or using the default
+     * @throws IllegalArgumentException if the stored target does not fit the imported datacenters
+     */
+    static Cluster merge(Cluster imported, Cluster stored, SourceKind origin, Set<String> providedColumns, boolean hasExplicitEnvironment) {
+        if (origin == SourceKind.INVENTORY || imported.kind() != stored.kind()) {
+            return imported;
+        }
+        StoredValueMerger merger = new StoredValueMerger(stored, origin, providedColumns, hasExplicitEnvironment);
+        return merger.mergeCluster(imported, merger.mergeProfile(imported.profile()));
+    }
+
+    private Cluster mergeCluster(Cluster imported, ClusterProfile profile) {
+        Optional<MigrationTarget> target = imported.target().or(stored::target);
+        // Prefer the stored access as a whole, so that the contact points stay with their credentials.
+        Optional<Access> access = stored.access().or(imported::access);
+        List<Datacenter> datacenters = StoredLayoutMerger.mergeDatacenters(imported, stored);
+        return imported.match(
+                cassandra -> new CassandraCluster(profile, datacenters, access, target),
+                kafka -> new KafkaCluster(
+                        profile,
+                        datacenters,
+                        access,
+                        target,
+                        kafka.metadata().or(() -> stored.match(cassandra -> Optional.empty(), KafkaCluster::metadata))));
+    }
+
+    private ClusterProfile mergeProfile(ClusterProfile imported) {
+        return new ClusterProfile(
+                imported.name(),
+                imported.version(),
+                mergeOwnership(imported.standing()),
+                imported.dataSize().or(() -> isProvidedByTable("data_size") ? Optional.empty() : stored.dataSize()));
+    }
+
+    /**
+     * Returns whether the source is a table with this column, so that an empty cell clears the stored value. A tool may
+     * report a value for one cluster and omit it for the next.
+     */
+    private boolean isProvidedByTable(String column) {
+        return origin == SourceKind.TABLE && providedColumns.contains(column);
+    }
+
+    /**
+     * Merges the ownership. An imported tier or environment that may be just a default does not replace the stored one.
+     */
+    private Ownership mergeOwnership(Ownership imported) {
+        boolean isTierDefaulted = imported.tier().equals(Ownership.DEFAULT_TIER) && !isProvidedByTable("tier");
+        Owner owner = new Owner(
+                imported.owner()
+                        .team()
+                        .or(() -> isProvidedByTable("team")
+                                ? Optional.empty()
+                                : stored.owner().team()),
+                imported.owner()
+                        .contact()
+                        .or(() -> isProvidedByTable("contact")
+                                ? Optional.empty()
+                                : stored.owner().contact()));
+        // Tools report "production" when no other environment was chosen.
+        boolean isEnvironmentDefaulted = origin == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
+        return new Ownership(
+                hasExplicitEnvironment && !isEnvironmentDefaulted ? imported.environment() : stored.environment(),
+                isTierDefaulted ? stored.tier() : imported.tier(),
+                owner,
+                mergeLabels(imported));
+    }
+
+    private Map<String, String> mergeLabels(Ownership imported) {
+        Map<String, String> labels = new TreeMap<>(stored.labels());
+        labels.keySet().removeIf(label -> isProvidedByTable("label:" + label));
+        labels.putAll(imported.labels());
+        return labels;
+    }
+}

@@ -1,0 +1,69 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.foreign.DocumentNode;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactCollector;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Reads Ansible's {@code group_vars} and {@code host_vars} files. Each file is named after the group or host to which
+ * its variables apply.
+ */
+final class AnsibleVariablesReader implements DocumentFormatReader {
+
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^(cassandra|kafka|confluent|ansible)_\\w+\\s*:");
+    private static final Pattern HOSTS = Pattern.compile("(?m)^\\s*(hosts|children|services)\\s*:");
+
+    /** The keys whose values are mappings of further variables. */
+    private static final List<String> NESTED_VARIABLE_KEYS = List.of("tags", "placement");
+
+    private static final String RACK = "broker.rack";
+
+    /** Returns whether the text is a variables file, which has to be read before the hosts. */
+    static boolean isVariablesFile(String text) {
+        return VARIABLE.matcher(text).find() && !HOSTS.matcher(text).find();
+    }
+
+    @Override
+    public ImportFormat format() {
+        return ImportFormat.ANSIBLE;
+    }
+
+    @Override
+    public boolean canRead(DocumentNode document) {
+        return document.entries().keySet().stream()
+                .anyMatch(name -> VARIABLE.matcher(name + ":").matches());
+    }
+
+    @Override
+    public void read(DocumentNode document, FactCollector collector) {
+        Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
+        flattenVariables(document).forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
+        collector.storeVariables(document.place().fileName().replaceFirst("\\.(ya?ml|json)$", ""), recognisedVariables);
+    }
+
+    /**
+     * Returns the scalar variables by name, including those nested under {@code tags} or {@code placement}, and a
+     * nested {@code broker.rack}.
+     */
+    static Map<String, Scalar> flattenVariables(DocumentNode variables) {
+        Map<String, Scalar> values = new LinkedHashMap<>();
+        variables.entries().forEach((name, value) -> {
+            if (!value.text().isEmpty()) {
+                values.put(name, new Scalar(value.place(), value.text()));
+            }
+            value.entries().forEach((nestedName, nested) -> {
+                if (!nested.text().isEmpty() && (NESTED_VARIABLE_KEYS.contains(name) || nestedName.equals(RACK))) {
+                    values.putIfAbsent(nestedName, new Scalar(nested.place(), nested.text()));
+                }
+            });
+        });
+        return values;
+    }
+}

@@ -1,0 +1,39 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.foreign.DocumentNode;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.FactCollector;
+
+/** Reads the list of brokers from Cruise Control's {@code capacity.json}. */
+final class CapacityFileReader implements DocumentFormatReader {
+
+    /** The broker id of the default entry, which applies to all brokers that the file does not list. */
+    private static final String DEFAULT_BROKER_ID = "-1";
+
+    @Override
+    public ImportFormat format() {
+        return ImportFormat.CAPACITY;
+    }
+
+    @Override
+    public boolean canRead(DocumentNode document) {
+        return document.has("brokerCapacities");
+    }
+
+    @Override
+    public void read(DocumentNode document, FactCollector collector) {
+        for (DocumentNode broker : document.get("brokerCapacities").elements()) {
+            String id = broker.get("brokerId").text();
+            if (id.equals(DEFAULT_BROKER_ID)) {
+                collector.problems().notes().addIgnored(broker.place(), "the capacity of brokers that are not named");
+            } else {
+                collector.add(FactRow.fromTool(broker.place())
+                        .with(Column.KIND, "kafka")
+                        .with(Column.HOST, "broker-" + id));
+            }
+        }
+        collector.problems().notes().addIgnored(document.place(), "capacities themselves: an inventory has machine types");
+    }
+}

@@ -1,0 +1,93 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.foreign.DocumentNode;
+import io.convoy.inventory.gathering.FactCollector;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The readers for all supported external formats. A format is recognised by a file's content, not by its name. */
+public final class ExternalFormats {
+
+    /** The readers for command output, which is distinctive enough to be tried first. */
+    private static final List<TextFormatReader> COMMAND_OUTPUT_READERS = List.of(new NodetoolOutputReader(), new TopicDescriptionReader());
+
+    /**
+     * The readers for simple line-based formats. They are tried late, because a YAML document may contain similar
+     * lines.
+     */
+    private static final List<TextFormatReader> CONFIG_FILE_READERS = List.of(new ServerPropertiesReader(), new AnsibleIniReader());
+
+    private static final List<DocumentFormatReader> DOCUMENT_READERS = List.of(
+            new CassandraResourceReader(),
+            new StrimziResourceReader(),
+            new TerraformStateReader(),
+            new MskClusterReader(),
+            new Ec2InstancesReader(),
+            new CapacityFileReader(),
+            new ComposeFileReader(),
+            new InstaclustrClusterReader(),
+            new AnsibleYamlReader(),
+            new AnsibleVariablesReader());
+
+    private ExternalFormats() {}
+
+    /** Returns whether the text holds variables for hosts that another file lists. It must be read before that file. */
+    public static boolean isHostVariablesFile(String text) {
+        return AnsibleVariablesReader.isVariablesFile(text);
+    }
+
+    /** Reads the terminal output of a command and returns its format; empty if the format is not recognised. */
+    public static Optional<ImportFormat> readCommandOutput(String text, FactCollector collector) {
+        return readWithFirstMatch(COMMAND_OUTPUT_READERS, text, collector);
+    }
+
+    /** Reads a line-based configuration file and returns its format; empty if the format is not recognised. */
+    public static Optional<ImportFormat> readConfigFile(String text, FactCollector collector) {
+        return readWithFirstMatch(CONFIG_FILE_READERS, text, collector);
+    }
+
+    private static Optional<ImportFormat> readWithFirstMatch(List<TextFormatReader> readers, String text, FactCollector collector) {
+        Optional<TextFormatReader> match =
+                readers.stream().filter(reader -> reader.canRead(text)).findFirst();
+        match.ifPresent(reader -> reader.read(text, collector));
+        return match.map(TextFormatReader::format);
+    }
+
+    /** Reads each document of a file with the matching reader, and returns the formats that were recognised. */
+    public static Set<ImportFormat> readDocuments(List<SourceItem> documents, FactCollector collector) {
+        Set<ImportFormat> formats = EnumSet.noneOf(ImportFormat.class);
+        List<DocumentNode> unrecognised = new ArrayList<>();
+        for (DocumentNode document : documents.stream()
+                .flatMap(item -> unwrapList(new DocumentNode(item)).stream())
+                .toList()) {
+            Optional<DocumentFormatReader> match =
+                    DOCUMENT_READERS.stream().filter(reader -> reader.canRead(document)).findFirst();
+            match.ifPresentOrElse(reader -> reader.read(document, collector), () -> unrecognised.add(document));
+            match.map(DocumentFormatReader::format).ifPresent(formats::add);
+        }
+        if (!formats.isEmpty()) {
+            unrecognised.forEach(document -> collector
+                    .problems()
+                    .notes()
+                    .addIgnored(document.place(), "'" + document.get("kind", "name").text() + "' describes no cluster"));
+        }
+        return formats;
+    }
+
+    /**
+     * Returns the elements of a Kubernetes {@code List} or of a plain list from an API, or else the document itself.
+     */
+    private static List<DocumentNode> unwrapList(DocumentNode document) {
+        if (document.item() instanceof SourceItem.Sequence) {
+            return document.elements();
+        }
+        return document.get("kind").text().endsWith("List")
+                ? document.get("items").elements()
+                : List.of(document);
+    }
+}

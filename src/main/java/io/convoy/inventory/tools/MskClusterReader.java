@@ -1,0 +1,109 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.foreign.DocumentNode;
+import io.convoy.inventory.foreign.RackSpread;
+import io.convoy.inventory.foreign.ResourceTags;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactCollector;
+import java.util.List;
+
+/**
+ * Reads Amazon MSK clusters from the output of {@code aws kafka describe-cluster}, {@code describe-cluster-v2} and
+ * {@code list-clusters}, and from Terraform state.
+ */
+final class MskClusterReader implements DocumentFormatReader {
+
+    @Override
+    public ImportFormat format() {
+        return ImportFormat.MSK;
+    }
+
+    @Override
+    public boolean canRead(DocumentNode document) {
+        return document.has("ClusterInfo", "ClusterInfoList") || isBareCluster(document);
+    }
+
+    /** Returns whether the document is a cluster without the response's wrapper, as {@code --query} produces. */
+    private static boolean isBareCluster(DocumentNode document) {
+        return document.has("ClusterArn") && document.has("ClusterName");
+    }
+
+    @Override
+    public void read(DocumentNode document, FactCollector collector) {
+        List<DocumentNode> clusters = isBareCluster(document)
+                ? List.of(document)
+                : document.get("ClusterInfo", "ClusterInfoList").elements();
+        clusters.forEach(cluster -> readCluster(cluster, collector));
+    }
+
+    private static void readCluster(DocumentNode cluster, FactCollector collector) {
+        DocumentNode provisioned = cluster.has("Provisioned") ? cluster.get("Provisioned") : cluster;
+        if (cluster.get("State").text().equals("DELETING")) {
+            collector
+                    .problems()
+                    .notes()
+                    .addIgnored(cluster.place(), "'" + cluster.get("ClusterName").text() + "' is being deleted");
+            return;
+        }
+        if (cluster.get("ClusterType").text().equals("SERVERLESS")) {
+            collector
+                    .problems()
+                    .notes()
+                    .addIgnored(
+                            cluster.place(),
+                            "'" + cluster.get("ClusterName").text() + "' is serverless: it has no brokers to move");
+            return;
+        }
+        DocumentNode brokers = provisioned.get("BrokerNodeGroupInfo");
+        new MskCluster(
+                        cluster.get("ClusterName"),
+                        provisioned.getPath("CurrentBrokerSoftwareInfo", "KafkaVersion"),
+                        provisioned.get("NumberOfBrokerNodes").intValue(),
+                        brokers.has("ZoneIds") ? brokers.get("ZoneIds") : brokers.get("ClientSubnets"),
+                        brokers.get("InstanceType"),
+                        cluster.get("ClusterArn"),
+                        provisioned.get("ZookeeperConnectString"),
+                        ResourceTags.of(cluster.get("Tags")))
+                .addRows(collector);
+    }
+
+    /** Reads a cluster from the attributes of Terraform's {@code aws_msk_cluster} resource. */
+    static void readTerraformResource(DocumentNode attributes, FactCollector collector) {
+        DocumentNode brokers = attributes.get("broker_node_group_info").elements().stream()
+                .findFirst()
+                .orElse(attributes.get("broker_node_group_info"));
+        new MskCluster(
+                        attributes.get("cluster_name"),
+                        attributes.get("kafka_version"),
+                        attributes.get("number_of_broker_nodes").intValue(),
+                        brokers.get("client_subnets"),
+                        brokers.get("instance_type"),
+                        attributes.get("arn"),
+                        attributes.get("zookeeper_connect_string"),
+                        ResourceTags.of(attributes.get("tags"), attributes.get("tags_all")))
+                .addRows(collector);
+    }
+
+    private record MskCluster(
+            DocumentNode name, DocumentNode version, int brokers, DocumentNode zones, DocumentNode nodeSize, DocumentNode arn, DocumentNode zookeeper, ResourceTags tags) {
+
+        private void addRows(FactCollector collector) {
+            String[] arnParts = arn.text().split(":", 5);
+            String region = arnParts.length > 3 ? arnParts[3] : "";
+            List<String> racks = zones.texts();
+            new RackSpread(brokers, racks.isEmpty() ? List.of("unknown") : racks)
+                    .addRows(collector, name.place(), row -> {
+                        row.with(Column.CLUSTER, name.text())
+                                .with(Column.KIND, "kafka")
+                                .with(Column.VERSION, version.place(), version.text())
+                                .with(Column.PROVIDER, "aws")
+                                .with(Column.REGION, region)
+                                .with(Column.NODE_SIZE, nodeSize.place(), nodeSize.text())
+                                .with(Column.ZOOKEEPER, zookeeper.place(), zookeeper.text())
+                                .with(Column.METADATA, version.text().contains("kraft") ? "kraft" : "");
+                        tags.copyTo(row);
+                    });
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.foreign.DocumentNode;
+import io.convoy.inventory.foreign.RackSpread;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.model.KafkaCluster;
+import java.util.List;
+import java.util.Locale;
+
+/** Reads Strimzi's {@code Kafka} and {@code KafkaNodePool} resources. */
+final class StrimziResourceReader implements DocumentFormatReader {
+
+    private static final String CLUSTER_LABEL = "strimzi.io/cluster";
+    private static final String NODE_POOLS_ANNOTATION = "strimzi.io/node-pools";
+
+    @Override
+    public ImportFormat format() {
+        return ImportFormat.STRIMZI;
+    }
+
+    @Override
+    public boolean canRead(DocumentNode document) {
+        return document.get("apiVersion").text().startsWith("kafka.strimzi.io/")
+                && List.of("Kafka", "KafkaNodePool")
+                        .contains(document.get("kind").text());
+    }
+
+    @Override
+    public void read(DocumentNode document, FactCollector collector) {
+        if (document.get("kind").text().equals("KafkaNodePool")) {
+            readNodePool(document, collector);
+        } else {
+            readCluster(document, collector);
+        }
+    }
+
+    private static void readCluster(DocumentNode document, FactCollector collector) {
+        DocumentNode kafka = document.getPath("spec", "kafka");
+        String name = document.getPath("metadata", "name").text();
+        DocumentNode version = kafka.has("version") ? kafka.get("version") : document.getPath("status", "kafkaVersion");
+        boolean hasZooKeeper = document.get("spec").has("zookeeper") && !isMigratedToKraft(document);
+        FactRow row = FactRow.fromTool(document.place())
+                .with(Column.CLUSTER, name)
+                .with(Column.KIND, "kafka")
+                .with(Column.VERSION, version.place(), version.text())
+                .with(Column.CONTACT_POINTS, findBootstrapServers(document))
+                .with(Column.METADATA, hasZooKeeper ? "" : "kraft")
+                .withLabel(KafkaCluster.MANAGED_BY_LABEL, document.place(), "strimzi");
+        listListeners(document).forEach(listener -> addListenerLabel(listener, row));
+        collector.add(row);
+        // With node pools, which KRaft always uses, spec.kafka.replicas is ignored but may still be present.
+        boolean hasPools = !hasZooKeeper
+                || document.getPath("metadata", "annotations", NODE_POOLS_ANNOTATION).text().equals("enabled");
+        if (!hasPools && kafka.get("replicas").intValue() > 0) {
+            new RackSpread(kafka.get("replicas").intValue(), List.of("unknown"))
+                    .addRows(collector, kafka.place(), brokerRow -> brokerRow.with(Column.CLUSTER, name));
+        }
+    }
+
+    /**
+     * Returns whether the cluster has been migrated to KRaft, in which case a leftover {@code zookeeper} section means
+     * nothing.
+     */
+    private static boolean isMigratedToKraft(DocumentNode document) {
+        return document.getPath("metadata", "annotations", "strimzi.io/kraft").text().equals("enabled")
+                || document.getPath("status", "kafkaMetadataState").text().equals("KRaft");
+    }
+
+    private static List<DocumentNode> listListeners(DocumentNode document) {
+        return document.getPath("spec", "kafka", "listeners").elements().stream()
+                .filter(listener -> listener.has("name") && listener.has("port"))
+                .toList();
+    }
+
+    /** Adds a label with the listener's name, as the running brokers spell it, and its security protocol. */
+    private static void addListenerLabel(DocumentNode listener, FactRow row) {
+        String name = listener.get("name").text().toUpperCase(Locale.ROOT) + "-"
+                + listener.get("port").text();
+        boolean isEncrypted = listener.get("tls").text().equals("true");
+        String authenticationType = listener.getPath("authentication", "type").text();
+        boolean usesSasl = !authenticationType.isEmpty() && !authenticationType.equals("tls");
+        row.withLabel(
+                "listener-" + name,
+                listener.place(),
+                (usesSasl ? "SASL_" : "") + (isEncrypted ? "SSL" : "PLAINTEXT"));
+    }
+
+    /**
+     * Returns the bootstrap servers of a listener without TLS or authentication. Other listeners need credentials that
+     * the resource does not contain.
+     */
+    private static String findBootstrapServers(DocumentNode document) {
+        List<String> openListeners = listListeners(document).stream()
+                .filter(listener -> listener.get("tls").text().equals("false") && !listener.has("authentication"))
+                .map(listener -> listener.get("name").text())
+                .toList();
+        return document.getPath("status", "listeners").elements().stream()
+                .filter(listener -> openListeners.contains(listener.get("name", "type").text()))
+                .map(listener -> listener.get("bootstrapServers").text())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static void readNodePool(DocumentNode document, FactCollector collector) {
+        DocumentNode spec = document.get("spec");
+        String name = document.getPath("metadata", "name").text();
+        if (!spec.get("roles").texts().contains("broker")) {
+            collector.problems().notes().addIgnored(document.place(), "node pool '" + name + "' has no brokers");
+            return;
+        }
+        collector.problems().notes().addGuess(document.place(), "node pool '" + name + "' is taken for a rack");
+        new RackSpread(spec.get("replicas").intValue(), List.of(name)).addRows(collector, spec.place(), row -> row.with(
+                        Column.KIND, "kafka")
+                .with(Column.CLUSTER, document.getPath("metadata", "labels", CLUSTER_LABEL).text()));
+    }
+}
