@@ -49,19 +49,19 @@ public record Evidence(
         String outcome,
         Instant began,
         Optional<Instant> ended,
-        Plan plan,
-        List<Word> approvals,
-        List<Proof> steps,
-        List<Word> decisions,
+        PlanReference plan,
+        List<OperatorDecision> approvals,
+        List<StepEvidence> steps,
+        List<OperatorDecision> decisions,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Measurement> measurements,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Word> losses,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperatorDecision> losses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Leftover> left) {
 
     /** The status of a step or undo that an operator has marked as done by hand. */
     static final String OVERRIDDEN = "OVERRIDDEN";
 
     /** The kinds of step that change nothing and only verify a claim. */
-    private static final Set<String> CHECKS = Set.of(
+    private static final Set<String> CHECK_STEP_KINDS = Set.of(
             "preflight",
             "check-consistency",
             "verify-settings",
@@ -77,7 +77,7 @@ public record Evidence(
             "await-writes");
 
     /** Identifies the plan that was executed. */
-    public record Plan(int revision, String digest, String strategy, String summary) {}
+    public record PlanReference(int revision, String digest, String strategy, String summary) {}
 
     /**
      * An operator's decision.
@@ -86,7 +86,7 @@ public record Evidence(
      * @param what the action that was taken
      * @param comment the operator's comment, which may be empty
      */
-    public record Word(Instant at, String by, String what, String comment) {}
+    public record OperatorDecision(Instant at, String by, String what, String comment) {}
 
     /**
      * The evidence of one step.
@@ -99,7 +99,7 @@ public record Evidence(
      * @param attempts the number of attempts
      * @param seen the observations that the step's handler reported
      */
-    public record Proof(
+    public record StepEvidence(
             StepId id,
             String phase,
             String title,
@@ -111,7 +111,7 @@ public record Evidence(
             int attempts,
             List<String> seen) {
 
-        public Proof {
+        public StepEvidence {
             seen = List.copyOf(seen);
         }
     }
@@ -126,9 +126,9 @@ public record Evidence(
     }
 
     static Evidence of(
-            RunReport report, PlanDocument document, List<Approval> approvals, List<Word> decisions, RunNotes notes) {
+            RunReport report, PlanDocument document, List<Approval> approvals, List<OperatorDecision> decisions, RunNotes notes) {
         Run run = report.run();
-        Map<StepId, StepText> words = document.chapters().stream()
+        Map<StepId, StepText> stepTexts = document.chapters().stream()
                 .flatMap(chapter -> chapter.groups().stream())
                 .flatMap(group -> group.steps().stream())
                 .collect(Collectors.toMap(StepText::id, Function.identity()));
@@ -140,7 +140,7 @@ public record Evidence(
                 run.state().word(),
                 run.createdAt(),
                 run.state().isFinal() ? Optional.of(run.changedAt()) : Optional.empty(),
-                new Plan(
+                new PlanReference(
                         run.planRevision(),
                         run.planDigest().value(),
                         document.plan().strategy(),
@@ -148,20 +148,20 @@ public record Evidence(
                 approvals.stream()
                         .filter(approval -> approval.digest().equals(run.planDigest())
                                 && !approval.at().isAfter(run.createdAt()))
-                        .map(approval -> new Word(approval.at(), approval.by().name(), "approved", approval.comment()))
+                        .map(approval -> new OperatorDecision(approval.at(), approval.by().name(), "approved", approval.comment()))
                         .toList(),
                 report.steps().stream()
                         .filter(step -> !step.attempts().isEmpty())
-                        .map(step -> proof(
+                        .map(step -> toStepEvidence(
                                 step,
-                                Optional.ofNullable(words.get(step.planned().id())),
+                                Optional.ofNullable(stepTexts.get(step.planned().id())),
                                 notes))
                         .toList(),
                 decisions,
                 notes.listMeasurements(),
                 Waiver.listIn(notes).stream()
                         .filter(waiver -> waiver.objection().isLoss())
-                        .map(waiver -> new Word(
+                        .map(waiver -> new OperatorDecision(
                                 waiver.at(),
                                 waiver.by(),
                                 waiver.objection().name() + ": "
@@ -171,32 +171,32 @@ public record Evidence(
                 Leftover.listIn(notes));
     }
 
-    private static Proof proof(StepReport step, Optional<StepText> words, RunNotes notes) {
+    private static StepEvidence toStepEvidence(StepReport step, Optional<StepText> stepText, RunNotes notes) {
         List<Attempt> attempts = step.attempts();
-        Attempt last = attempts.get(attempts.size() - 1);
-        List<Attempt> own = attempts.stream()
-                .filter(attempt -> attempt.direction() == last.direction())
+        Attempt lastAttempt = attempts.get(attempts.size() - 1);
+        List<Attempt> attemptsInDirection = attempts.stream()
+                .filter(attempt -> attempt.direction() == lastAttempt.direction())
                 .toList();
         boolean isOverridden = StepOverride.find(
-                        notes, last.step(), last.direction().name())
+                        notes, lastAttempt.step(), lastAttempt.direction().name())
                 .filter(StepOverride::applied)
                 .isPresent();
-        return new Proof(
+        return new StepEvidence(
                 step.planned().id(),
                 step.planned().phase(),
                 step.planned().title(),
-                words.filter(text -> !isOverridden)
+                stepText.filter(text -> !isOverridden)
                         .flatMap(
-                                text -> last.direction() == Direction.BACK ? text.undone() : Optional.of(text.result()))
+                                text -> lastAttempt.direction() == Direction.BACK ? text.undoResult() : Optional.of(text.result()))
                         .orElse(""),
                 isCheck(step.planned().apply()),
                 isOverridden ? OVERRIDDEN : step.status().name(),
-                last.endedAt(),
-                last.endedAt()
-                        .map(end -> Duration.between(own.get(0).startedAt(), end))
+                lastAttempt.endedAt(),
+                lastAttempt.endedAt()
+                        .map(end -> Duration.between(attemptsInDirection.get(0).startedAt(), end))
                         .orElse(Duration.ZERO),
-                own.size(),
-                last.notes());
+                attemptsInDirection.size(),
+                lastAttempt.notes());
     }
 
     /**
@@ -204,7 +204,7 @@ public record Evidence(
      * that the digests of their evidence do not change.
      */
     private static boolean isCheck(Step step) {
-        return CHECKS.contains(step.tag())
+        return CHECK_STEP_KINDS.contains(step.tag())
                 || (step instanceof KafkaStep.JoinBrokers brokers
                         && brokers.settings().isPresent())
                 || (step instanceof KafkaStep.JoinObservers servers
@@ -214,7 +214,7 @@ public record Evidence(
     }
 
     /** Returns the verification steps that have passed. */
-    public List<Proof> checks() {
+    public List<StepEvidence> checks() {
         return steps.stream()
                 .filter(step -> step.check() && step.status().equals("DONE"))
                 .toList();

@@ -1,9 +1,9 @@
 package io.convoy.evidence;
 
 import io.convoy.base.DurationText;
-import io.convoy.evidence.Evidence.Word;
+import io.convoy.evidence.Evidence.OperatorDecision;
 import io.convoy.execution.notes.Leftover;
-import io.convoy.plan.form.MarkedText;
+import io.convoy.plan.form.InlineMarkup;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateInstance;
@@ -26,7 +26,7 @@ public final class EvidencePage {
             String digest,
             long overriddenSteps,
             List<String> leftovers,
-            List<Word> decisions,
+            List<OperatorDecision> decisions,
             Format format)
             implements TemplateInstance {}
 
@@ -35,7 +35,7 @@ public final class EvidencePage {
 
         /** Escapes the text, and turns its code and emphasis marks into elements. */
         public RawString markup(String text) {
-            return new RawString(MarkedText.html(text));
+            return new RawString(InlineMarkup.toHtml(text));
         }
 
         public String state(String name) {
@@ -58,12 +58,12 @@ public final class EvidencePage {
     private EvidencePage() {}
 
     /** Renders a self-contained page, to be kept as a file, printed, or handed to a customer or an auditor. */
-    public static String of(EvidenceDocument document) {
-        return new FileTemplate(document.evidence().cluster(), new RawString(body(document))).render();
+    public static String renderPage(EvidenceDocument document) {
+        return new FileTemplate(document.evidence().cluster(), new RawString(renderBody(document))).render();
     }
 
     /** Renders the content below the title, for a page that has its own style sheet. */
-    public static String body(EvidenceDocument document) {
+    public static String renderBody(EvidenceDocument document) {
         Evidence evidence = document.evidence();
         return new BodyTemplate(
                         evidence,

@@ -8,13 +8,13 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
-import io.convoy.evidence.Evidence.Word;
+import io.convoy.evidence.Evidence.OperatorDecision;
 import io.convoy.execution.engine.Runs;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunReport;
 import io.convoy.plan.form.PlanDocument;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.ArrayList;
@@ -29,11 +29,11 @@ import java.util.Set;
 public class EvidenceReports {
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final String RECORDED = "evidence.recorded";
-    private static final int MOST_DECISIONS = 1_000;
+    private static final String RECORDED_ACTION = "evidence.recorded";
+    private static final int AUDIT_PAGE_SIZE = 1_000;
 
     /** The audit actions that the evidence lists: operators' decisions, and drift that was reported to them. */
-    private static final Set<String> DECISIONS = Set.of(
+    private static final Set<String> DECISION_ACTIONS = Set.of(
             "step.confirmed",
             "step.overridden",
             "step.loss-accepted",
@@ -47,12 +47,12 @@ public class EvidenceReports {
             "cluster.change-accepted");
 
     private final Runs runs;
-    private final Plans plans;
+    private final PlanService plans;
     private final AuditLog audit;
-    private final NoteStore notes;
+    private final NoteStore noteStore;
 
-    EvidenceReports(Runs runs, Plans plans, AuditLog audit, NoteStore notes) {
-        this.notes = notes;
+    EvidenceReports(Runs runs, PlanService plans, AuditLog audit, NoteStore noteStore) {
+        this.noteStore = noteStore;
         this.runs = runs;
         this.plans = plans;
         this.audit = audit;
@@ -63,38 +63,38 @@ public class EvidenceReports {
      * the audit log, so that a report that was handed out can be verified later.
      */
     @Transactional(dontRollbackOn = Refusal.class)
-    public EvidenceDocument of(ClusterName cluster, Actor by) {
+    public EvidenceDocument createReport(ClusterName cluster, Actor actor) {
         Run run = runs.latest(cluster)
                 .orElseThrow(() ->
                         Refusal.notFound("Cluster " + cluster + " has not begun to move, so nothing was proven yet"));
-        EvidenceDocument document = EvidenceDocument.of(evidence(run));
+        EvidenceDocument document = EvidenceDocument.of(collectEvidence(run));
         if (run.state().isFinal()) {
-            record(document, by);
+            recordDigestOnce(document, actor);
         }
         return document;
     }
 
-    private Evidence evidence(Run run) {
+    private Evidence collectEvidence(Run run) {
         RunReport report = runs.report(run.id());
         PlanDocument plan =
-                PlanDocument.of(plans.find(run.cluster(), run.planRevision()).plan());
+                PlanDocument.of(plans.requireRevision(run.cluster(), run.planRevision()).plan());
         return Evidence.of(
                 report,
                 plan,
-                plans.approvals(run.cluster()).stream()
+                plans.listApprovals(run.cluster()).stream()
                         .sorted(Comparator.comparing(approval -> approval.at()))
                         .toList(),
-                decisions(run),
-                notes.open(run.id()));
+                listDecisions(run),
+                noteStore.open(run.id()));
     }
 
-    private void record(EvidenceDocument document, Actor by) {
+    private void recordDigestOnce(EvidenceDocument document, Actor actor) {
         Evidence evidence = document.evidence();
         String subject = "evidence:" + evidence.run();
         if (audit.listEntries(0, 1, Optional.of(subject)).isEmpty()) {
             audit.record(
-                    by,
-                    RECORDED,
+                    actor,
+                    RECORDED_ACTION,
                     subject,
                     Map.of(
                             "cluster", evidence.cluster(),
@@ -103,43 +103,43 @@ public class EvidenceReports {
         }
     }
 
-    private List<Word> decisions(Run run) {
-        List<Word> words = new ArrayList<>();
-        long after = 0;
+    private List<OperatorDecision> listDecisions(Run run) {
+        List<OperatorDecision> decisions = new ArrayList<>();
+        long afterSequence = 0;
         List<AuditEntry> page =
-                audit.listEntries(after, MOST_DECISIONS, Optional.of(run.cluster().value()));
+                audit.listEntries(afterSequence, AUDIT_PAGE_SIZE, Optional.of(run.cluster().value()));
         while (!page.isEmpty()) {
             page.stream()
-                    .filter(entry -> DECISIONS.contains(entry.act().act()))
-                    .flatMap(entry -> word(entry, run).stream())
-                    .forEach(words::add);
-            after = page.get(page.size() - 1).sequence();
-            page = audit.listEntries(after, MOST_DECISIONS, Optional.of(run.cluster().value()));
+                    .filter(entry -> DECISION_ACTIONS.contains(entry.act().act()))
+                    .flatMap(entry -> toDecision(entry, run).stream())
+                    .forEach(decisions::add);
+            afterSequence = page.get(page.size() - 1).sequence();
+            page = audit.listEntries(afterSequence, AUDIT_PAGE_SIZE, Optional.of(run.cluster().value()));
         }
-        return words;
+        return decisions;
     }
 
-    private static Optional<Word> word(AuditEntry entry, Run run) {
-        JsonNode details = details(entry);
+    private static Optional<OperatorDecision> toDecision(AuditEntry entry, Run run) {
+        JsonNode details = parseDetails(entry);
         if (!details.path("run").asText().equals(run.id().toString())) {
             return Optional.empty();
         }
         String step = details.path("step").asText();
-        String overruled = join(details, "overruled");
-        String what = entry.act().act()
+        String overruled = joinArrayField(details, "overruled");
+        String action = entry.act().act()
                 + (step.isEmpty() ? "" : " " + step)
                 + (overruled.isEmpty() ? "" : " (" + overruled + ")");
-        String comment = details.path("comment").asText(details.path("reason").asText(join(details, "differences")));
-        return Optional.of(new Word(entry.act().at(), entry.act().actor().name(), what, comment));
+        String comment = details.path("comment").asText(details.path("reason").asText(joinArrayField(details, "differences")));
+        return Optional.of(new OperatorDecision(entry.act().at(), entry.act().actor().name(), action, comment));
     }
 
-    private static String join(JsonNode details, String key) {
-        List<String> told = new ArrayList<>();
-        details.path(key).forEach(item -> told.add(item.asText()));
-        return String.join("; ", told);
+    private static String joinArrayField(JsonNode details, String key) {
+        List<String> items = new ArrayList<>();
+        details.path(key).forEach(item -> items.add(item.asText()));
+        return String.join("; ", items);
     }
 
-    private static JsonNode details(AuditEntry entry) {
+    private static JsonNode parseDetails(AuditEntry entry) {
         try {
             return JSON.readTree(entry.act().details());
         } catch (JsonProcessingException e) {

@@ -35,16 +35,16 @@ public record NodeOrder(
         Map<String, Integer> ports) {
 
     /** The key in {@code settings} that holds the node's id, if its plan assigns one. */
-    public static final String NUMBER = "node.id";
+    public static final String NODE_ID_KEY = "node.id";
 
     /**
      * A placeholder in a step's settings for each node's address. It expands to an empty string if the inventory has no
      * address.
      */
-    public static final String ADDRESS = "${node.address}";
+    public static final String ADDRESS_PLACEHOLDER = "${node.address}";
 
     /** A placeholder in a step's settings for each node's name. */
-    public static final String NAME = "${node.name}";
+    public static final String NAME_PLACEHOLDER = "${node.name}";
 
     public NodeOrder {
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -74,9 +74,9 @@ public record NodeOrder(
     /** Creates the order for a node that a step provisions. */
     public static NodeOrder of(Cluster cluster, ProvisionNodes step, PlannedNode node) {
         Map<String, String> settings = step.settingsOf(node);
-        settings.replaceAll((key, value) -> expand(value, node));
-        node.number().ifPresent(number -> settings.put(NUMBER, number.toString()));
-        return of(cluster, step, node, settings, NodePorts.configured(step.software(), settings));
+        settings.replaceAll((key, value) -> expandPlaceholders(value, node));
+        node.number().ifPresent(number -> settings.put(NODE_ID_KEY, number.toString()));
+        return of(cluster, step, node, settings, NodePorts.findConfiguredPorts(step.software(), settings));
     }
 
     /** Creates the order for a node that a step stops or deletes. */
@@ -84,7 +84,7 @@ public record NodeOrder(
         ProvisionNodes unconfigured =
                 new ProvisionNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Map.of());
         Map<String, String> settings =
-                node.number().map(number -> Map.of(NUMBER, number.toString())).orElse(Map.of());
+                node.number().map(number -> Map.of(NODE_ID_KEY, number.toString())).orElse(Map.of());
         return of(cluster, unconfigured, node, settings, step.ports().orElse(Map.of()));
     }
 
@@ -102,16 +102,16 @@ public record NodeOrder(
                 step.software(),
                 step.version(),
                 settings,
-                NodePorts.overlay(NodePorts.fromInventory(cluster, step.software(), node), ports));
+                NodePorts.mergePorts(NodePorts.fromInventory(cluster, step.software(), node), ports));
     }
 
     /** Replaces the placeholders in a setting. An IPv6 address gets brackets where a port follows it. */
-    public static String expand(String value, PlannedNode node) {
+    public static String expandPlaceholders(String value, PlannedNode node) {
         String address = node.address().orElse("");
-        String beforePort = address.contains(":") ? "[" + address + "]" : address;
-        return value.replace(ADDRESS + ":", beforePort + ":")
-                .replace(ADDRESS, address)
-                .replace(NAME, node.name());
+        String hostBeforePort = address.contains(":") ? "[" + address + "]" : address;
+        return value.replace(ADDRESS_PLACEHOLDER + ":", hostBeforePort + ":")
+                .replace(ADDRESS_PLACEHOLDER, address)
+                .replace(NAME_PLACEHOLDER, node.name());
     }
 
     /** The location and machine type of a node. */
@@ -128,7 +128,7 @@ public record NodeOrder(
         }
 
         private static Placement of(Cluster cluster, String datacenter, PlannedNode node) {
-            Optional<Datacenter> known = cluster.findDatacenter(datacenter).or(() -> cluster.target().stream()
+            Optional<Datacenter> inventoryDatacenter = cluster.findDatacenter(datacenter).or(() -> cluster.target().stream()
                     .flatMap(target -> target.datacenters().stream())
                     .map(MigrationTarget.TargetDatacenter::datacenter)
                     .filter(planned -> planned.name().equals(datacenter))
@@ -137,8 +137,8 @@ public record NodeOrder(
                     datacenter,
                     node.rack(),
                     node.nodeSize(),
-                    known.map(Datacenter::provider),
-                    known.map(Datacenter::region));
+                    inventoryDatacenter.map(Datacenter::provider),
+                    inventoryDatacenter.map(Datacenter::region));
         }
     }
 }

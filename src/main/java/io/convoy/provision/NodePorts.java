@@ -39,23 +39,23 @@ public final class NodePorts {
     private static final Pattern LISTENER = Pattern.compile("\\s*([A-Za-z0-9_-]+)://.*:(\\d{1,5})\\s*");
 
     /** Matches a ZooKeeper server line of the form {@code host:quorum:election[:role][;[host:]client]}. */
-    private static final Pattern MEMBER =
+    private static final Pattern ZOOKEEPER_SERVER =
             Pattern.compile("(?:\\[.*?]|[^:]*):(\\d{1,5}):(\\d{1,5})(?::\\w+)?(?:;(?:.*:)?(\\d{1,5}))?");
 
     private NodePorts() {}
 
     static Map<String, Integer> fromSettings(String software, Map<String, String> settings) {
-        return overlay(defaults(software), configured(software, settings));
+        return mergePorts(defaultPorts(software), findConfiguredPorts(software, settings));
     }
 
     static Map<String, Integer> fromInventory(Cluster cluster, String software, PlannedNode node) {
-        Map<String, Integer> ports = new TreeMap<>(defaults(software));
+        Map<String, Integer> ports = new TreeMap<>(defaultPorts(software));
         if (software.equals("zookeeper")) {
-            Stream<Endpoint> present =
+            Stream<Endpoint> sourceServers =
                     cluster.match(any -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata).stream()
                             .flatMap(metadata -> metadata.servers().stream());
-            Stream<Endpoint> planned = cluster.target().stream().flatMap(target -> target.zookeeperServers().stream());
-            portOf(node, Stream.concat(present, planned).toList()).ifPresent(port -> ports.put(CLIENT, port));
+            Stream<Endpoint> targetServers = cluster.target().stream().flatMap(target -> target.zookeeperServers().stream());
+            portOf(node, Stream.concat(sourceServers, targetServers).toList()).ifPresent(port -> ports.put(CLIENT, port));
         } else if (isDedicatedController(cluster, node)) {
             return new TreeMap<>(Map.of(CONTROLLER, DEFAULT_CONTROLLER_PORT));
         } else if (software.equals(cluster.kind().word())) {
@@ -70,36 +70,36 @@ public final class NodePorts {
     }
 
     private static boolean isDedicatedController(Cluster cluster, PlannedNode node) {
-        Stream<Datacenter> planned = cluster.target().stream()
+        Stream<Datacenter> targetDatacenters = cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())
                 .map(MigrationTarget.TargetDatacenter::datacenter);
-        return Stream.concat(cluster.datacenters().stream(), planned)
+        return Stream.concat(cluster.datacenters().stream(), targetDatacenters)
                 .flatMap(datacenter -> datacenter.controllerNodes(cluster.name()).stream())
                 .anyMatch(controller -> controller.name().equals(node.name()));
     }
 
     /** Returns the ports that the settings specify explicitly. */
-    public static Map<String, Integer> configured(String software, Map<String, String> settings) {
+    public static Map<String, Integer> findConfiguredPorts(String software, Map<String, String> settings) {
         Map<String, Integer> ports = new TreeMap<>();
         switch (software) {
             case "cassandra" -> {
-                put(ports, CQL, settings.get("native_transport_port"));
-                put(ports, STORAGE, settings.get("storage_port"));
+                putIfValid(ports, CQL, settings.get("native_transport_port"));
+                putIfValid(ports, STORAGE, settings.get("storage_port"));
             }
             case "zookeeper" -> {
-                put(ports, CLIENT, settings.get("clientPort"));
-                Matcher own = MEMBER.matcher(settings.getOrDefault("server." + settings.get(NodeOrder.NUMBER), ""));
-                if (own.matches()) {
-                    put(ports, QUORUM, own.group(1));
-                    put(ports, ELECTION, own.group(2));
-                    put(ports, CLIENT, own.group(3));
+                putIfValid(ports, CLIENT, settings.get("clientPort"));
+                Matcher serverLine = ZOOKEEPER_SERVER.matcher(settings.getOrDefault("server." + settings.get(NodeOrder.NODE_ID_KEY), ""));
+                if (serverLine.matches()) {
+                    putIfValid(ports, QUORUM, serverLine.group(1));
+                    putIfValid(ports, ELECTION, serverLine.group(2));
+                    putIfValid(ports, CLIENT, serverLine.group(3));
                 }
             }
             default ->
                 Arrays.stream(settings.getOrDefault("listeners", "").split(",", -1))
                         .map(LISTENER::matcher)
                         .filter(Matcher::matches)
-                        .forEach(listener -> put(ports, listener.group(1), listener.group(2)));
+                        .forEach(listener -> putIfValid(ports, listener.group(1), listener.group(2)));
         }
         return ports;
     }
@@ -107,17 +107,17 @@ public final class NodePorts {
     /**
      * Overrides assumed ports with known ones. Named Kafka listeners replace the assumed client and controller ports.
      */
-    static Map<String, Integer> overlay(Map<String, Integer> assumed, Map<String, Integer> known) {
-        Map<String, Integer> ports = new TreeMap<>(assumed);
-        if (!Set.of(CQL, STORAGE, JMX, QUORUM, ELECTION).containsAll(known.keySet())) {
+    static Map<String, Integer> mergePorts(Map<String, Integer> assumedPorts, Map<String, Integer> knownPorts) {
+        Map<String, Integer> ports = new TreeMap<>(assumedPorts);
+        if (!Set.of(CQL, STORAGE, JMX, QUORUM, ELECTION).containsAll(knownPorts.keySet())) {
             ports.remove(CLIENT);
             ports.remove(CONTROLLER);
         }
-        ports.putAll(known);
+        ports.putAll(knownPorts);
         return ports;
     }
 
-    private static Map<String, Integer> defaults(String software) {
+    private static Map<String, Integer> defaultPorts(String software) {
         return switch (software) {
             case "cassandra" -> Map.of(CQL, 9042);
             case "kafka" -> Map.of(CLIENT, 9092);
@@ -136,7 +136,7 @@ public final class NodePorts {
                 .map(Endpoint::port);
     }
 
-    private static void put(Map<String, Integer> ports, String name, @Nullable String port) {
+    private static void putIfValid(Map<String, Integer> ports, String name, @Nullable String port) {
         if (port != null && port.strip().matches("\\d{1,5}")) {
             ports.put(name, Integer.valueOf(port.strip()));
         }

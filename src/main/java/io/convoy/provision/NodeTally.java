@@ -29,32 +29,32 @@ final class NodeTally {
      * Returns done if every node is in the desired state, a retry if any node has failed, and otherwise a waiting
      * outcome.
      */
-    Outcome outcome(Class<? extends ProvisionState> wanted, String verb, Duration askAgain) {
-        String failures = failures();
+    Outcome toOutcome(Class<? extends ProvisionState> desiredState, String verb, Duration pollInterval) {
+        String failures = describeFailures();
         if (!failures.isEmpty()) {
             return Outcome.retry(failures);
         }
-        long there = states.values().stream().filter(wanted::isInstance).count();
-        String tally = there + " of " + states.size() + " nodes " + verb;
-        if (there == states.size()) {
-            return new Outcome.Done(Stream.concat(Stream.of(tally + ": " + names()), diagnostics())
+        long reachedCount = states.values().stream().filter(desiredState::isInstance).count();
+        String summary = reachedCount + " of " + states.size() + " nodes " + verb;
+        if (reachedCount == states.size()) {
+            return new Outcome.Done(Stream.concat(Stream.of(summary + ": " + joinNodeNames()), diagnostics())
                     .toList());
         }
-        Progress progress = Progress.of(tally, (double) there / states.size(), parts(wanted));
+        Progress progress = Progress.of(summary, (double) reachedCount / states.size(), toProgressParts(desiredState));
         List<ActionRequired> actions = states.values().stream()
                 .filter(ActionRequired.class::isInstance)
                 .map(ActionRequired.class::cast)
                 .toList();
         if (actions.isEmpty()) {
-            return new Outcome.Waiting(progress, askAgain);
+            return new Outcome.Waiting(progress, pollInterval);
         }
         Need need = actions.stream().anyMatch(ActionRequired::confirmable) ? Need.CONFIRMATION : Need.ACTION;
         List<String> instructions =
                 actions.stream().map(ActionRequired::instruction).toList();
-        return new Outcome.NeedsOperator(progress, new OperatorRequest(need, instructions), askAgain);
+        return new Outcome.NeedsOperator(progress, new OperatorRequest(need, instructions), pollInterval);
     }
 
-    private String failures() {
+    private String describeFailures() {
         return states.entrySet().stream()
                 .flatMap(entry -> entry.getValue() instanceof ProvisionState.Failed failed
                         ? Stream.of(entry.getKey().name() + ": " + failed.reason())
@@ -69,27 +69,27 @@ final class NodeTally {
                         + entry.getKey().name() + ":\n" + entry.getValue().diagnostics());
     }
 
-    private String names() {
+    private String joinNodeNames() {
         return states.keySet().stream().map(PlannedNode::name).collect(Collectors.joining(", "));
     }
 
-    private List<Progress.Part> parts(Class<? extends ProvisionState> wanted) {
+    private List<Progress.Part> toProgressParts(Class<? extends ProvisionState> desiredState) {
         List<Progress.Part> parts = new ArrayList<>();
         states.forEach((node, state) -> parts.add(new Progress.Part(
                 node.name(),
-                describe(state),
-                wanted.isInstance(state) ? OptionalDouble.of(1) : OptionalDouble.empty())));
+                describeState(state),
+                desiredState.isInstance(state) ? OptionalDouble.of(1) : OptionalDouble.empty())));
         return parts;
     }
 
-    private static String describe(ProvisionState state) {
+    private static String describeState(ProvisionState state) {
         if (state instanceof ActionRequired) {
             return "waits for the operator";
         }
-        String words = state instanceof ProvisionState.Underway underway
+        String description = state instanceof ProvisionState.Underway underway
                         && !underway.detail().isEmpty()
                 ? underway.detail()
                 : state.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-        return state.diagnostics().isEmpty() ? words : words + " (standard error: " + state.diagnostics() + ")";
+        return state.diagnostics().isEmpty() ? description : description + " (standard error: " + state.diagnostics() + ")";
     }
 }

@@ -11,10 +11,10 @@ import jakarta.inject.Singleton;
 @Singleton
 class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
 
-    private final Provisioners provisioners;
+    private final ProvisionerSelector provisioners;
     private final ProvisionSettings settings;
 
-    ProvisionNodesHandler(Provisioners provisioners, ProvisionSettings settings) {
+    ProvisionNodesHandler(ProvisionerSelector provisioners, ProvisionSettings settings) {
         this.provisioners = provisioners;
         this.settings = settings;
     }
@@ -26,11 +26,11 @@ class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
 
     @Override
     public Outcome advance(ProvisionNodes step, StepContext context) {
-        Provisioner provisioner = provisioners.of(context.cluster());
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         NodeTally tally = new NodeTally();
         for (PlannedNode node : step.nodes()) {
             tally.add(node, provisioner.provide(NodeOrder.of(context.cluster(), step, node)));
         }
-        return tally.outcome(ProvisionState.Present.class, "run", settings.askAgain());
+        return tally.toOutcome(ProvisionState.Present.class, "run", settings.askAgain());
     }
 }

@@ -19,10 +19,10 @@ public interface ProvisionSettings {
     Optional<List<String>> command();
 
     /** The provisioning programs, by name. */
-    Map<String, Named> provisioners();
+    Map<String, NamedProvisioner> provisioners();
 
     /** A provisioning program that clusters select by name. */
-    interface Named {
+    interface NamedProvisioner {
 
         /** The program with its fixed arguments. */
         Optional<List<String>> command();

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 @Singleton
 class RetireNodesHandler implements StatelessHandler<RetireNodes> {
 
-    private final Provisioners provisioners;
+    private final ProvisionerSelector provisioners;
     private final ProvisionSettings settings;
-    private final DiscardGuard guard;
+    private final NodeDeletionGuard guard;
 
-    RetireNodesHandler(Provisioners provisioners, ProvisionSettings settings, DiscardGuard guard) {
+    RetireNodesHandler(ProvisionerSelector provisioners, ProvisionSettings settings, NodeDeletionGuard guard) {
         this.provisioners = provisioners;
         this.settings = settings;
         this.guard = guard;
@@ -37,57 +37,57 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
 
     @Override
     public Outcome advance(RetireNodes step, StepContext context) {
-        return guard.objection(step, context).orElseGet(() -> retire(step, context));
+        return guard.checkStep(step, context).orElseGet(() -> retireNodes(step, context));
     }
 
-    private Outcome retire(RetireNodes step, StepContext context) {
-        Provisioner provisioner = provisioners.of(context.cluster());
+    private Outcome retireNodes(RetireNodes step, StepContext context) {
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         NodeTally tally = new NodeTally();
         boolean reliesOnConfirmation = false;
         for (PlannedNode node : step.nodes()) {
             NodeOrder order = NodeOrder.of(context.cluster(), step, node);
-            ProvisionState before = provisioner.look(order);
-            if (before instanceof ProvisionState.Absent) {
-                tally.add(node, before);
+            ProvisionState stateBefore = provisioner.look(order);
+            if (stateBefore instanceof ProvisionState.Absent) {
+                tally.add(node, stateBefore);
                 continue;
             }
             // A check may read every partition of the cluster, so it is repeated only for a node that still runs and
             // may have received data since.
-            Optional<Outcome> obstacle = before instanceof ProvisionState.Stopped
+            Optional<Outcome> obstacle = stateBefore instanceof ProvisionState.Stopped
                     ? Optional.empty()
-                    : guard.obstacle(step, context, List.of(node));
+                    : guard.checkNodes(step, context, List.of(node));
             if (obstacle.isPresent()) {
                 return obstacle.get();
             }
-            ProvisionState after = provisioner.retire(order);
+            ProvisionState stateAfter = provisioner.retire(order);
             boolean isConfirmed = context.confirmation().isPresent()
-                    && before instanceof ProvisionState.Stopped
-                    && after instanceof ProvisionState.ActionRequired action
+                    && stateBefore instanceof ProvisionState.Stopped
+                    && stateAfter instanceof ProvisionState.ActionRequired action
                     && action.confirmable();
             reliesOnConfirmation |= isConfirmed;
-            tally.add(node, isConfirmed ? new ProvisionState.Absent() : after);
+            tally.add(node, isConfirmed ? new ProvisionState.Absent() : stateAfter);
         }
-        Outcome outcome = tally.outcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
-        if (outcome instanceof Outcome.NeedsOperator needs) {
+        Outcome outcome = tally.toOutcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
+        if (outcome instanceof Outcome.NeedsOperator needsOperator) {
             // Each check of the guard reads the whole cluster, and the operator may take hours. An answer wakes the
             // step at once.
             return new Outcome.NeedsOperator(
-                    needs.progress(), needs.request(), settings.askAgain().multipliedBy(5));
+                    needsOperator.progress(), needsOperator.request(), settings.askAgain().multipliedBy(5));
         }
         if (!(outcome instanceof Outcome.Done done)) {
             return outcome;
         }
-        Outcome end = reliesOnConfirmation
+        Outcome finalOutcome = reliesOnConfirmation
                 ? withConfirmation(done, context.confirmation().orElseThrow())
                 : done;
         // Data may have reached a node between the check above and its stop.
-        return guard.obstacle(step, context, step.nodes()).orElse(end);
+        return guard.checkNodes(step, context, step.nodes()).orElse(finalOutcome);
     }
 
     private static Outcome withConfirmation(Outcome.Done done, String confirmation) {
-        String source = "Convoy saw only that their ports are closed. The operator confirmed the deletion: "
+        String note = "Convoy saw only that their ports are closed. The operator confirmed the deletion: "
                 + confirmation.strip();
         return new Outcome.Done(
-                Stream.concat(done.evidence().stream(), Stream.of(source)).toList());
+                Stream.concat(done.evidence().stream(), Stream.of(note)).toList());
     }
 }

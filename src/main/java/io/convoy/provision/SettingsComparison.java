@@ -23,65 +23,65 @@ import java.util.TreeMap;
  */
 public final class SettingsComparison {
 
-    private static final Duration CHECK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** The maximum number of listed differences, which keeps a message readable for a large cluster. */
-    private static final int MOST_LISTED = 40;
+    private static final int MAX_LISTED = 40;
 
     private record Mismatch(String key, String expected, String actual) {}
 
-    private final Map<Mismatch, Set<String>> critical = new LinkedHashMap<>();
-    private final Map<Mismatch, Set<String>> other = new LinkedHashMap<>();
+    private final Map<Mismatch, Set<String>> criticalMismatches = new LinkedHashMap<>();
+    private final Map<Mismatch, Set<String>> otherMismatches = new LinkedHashMap<>();
     private final Map<String, Set<String>> notChecked = new LinkedHashMap<>();
-    private final Map<String, String> deliberate = new TreeMap<>();
+    private final Map<String, String> deliberateChanges = new TreeMap<>();
     private final Set<String> nodes = new LinkedHashSet<>();
     private final Set<String> keys = new HashSet<>();
 
     /** Compares one setting of one node. The caller has normalised both values; an empty one means that the key is not set. */
-    public void compare(
+    public void compareSetting(
             String node, String key, Optional<String> expected, Optional<String> actual, boolean isCritical) {
         if (Provisioning.isSecret(key)
                 || expected.filter(Provisioning::hasSecretReference).isPresent()) {
-            notChecked(node, key + ", which is secret");
+            recordNotChecked(node, key + ", which is secret");
             return;
         }
         nodes.add(node);
         keys.add(key);
         if (!expected.equals(actual)) {
-            (isCritical ? critical : other)
-                    .computeIfAbsent(new Mismatch(key, show(expected), show(actual)), unused -> new LinkedHashSet<>())
+            (isCritical ? criticalMismatches : otherMismatches)
+                    .computeIfAbsent(new Mismatch(key, formatValue(expected), formatValue(actual)), unused -> new LinkedHashSet<>())
                     .add(node);
         }
     }
 
     /** Records what could not be read on a node, with the reason. */
-    public void notChecked(String node, String what) {
-        notChecked.computeIfAbsent(what, unused -> new LinkedHashSet<>()).add(node);
+    public void recordNotChecked(String node, String description) {
+        notChecked.computeIfAbsent(description, unused -> new LinkedHashSet<>()).add(node);
     }
 
     /** Records that {@code target.settings} makes a key differ from the source. */
-    public void deliberate(String key, String value) {
-        deliberate.put(key, value);
+    public void recordDeliberateChange(String key, String value) {
+        deliberateChanges.put(key, value);
     }
 
     public boolean hasCriticalDifferences() {
-        return !critical.isEmpty();
+        return !criticalMismatches.isEmpty();
     }
 
     /**
      * Returns a blocked outcome if there is a critical difference, and otherwise a done outcome with the {@link
      * #evidence}.
      */
-    public Outcome outcome() {
+    public Outcome toOutcome() {
         if (!hasCriticalDifferences()) {
             return new Outcome.Done(evidence());
         }
         return new Outcome.Blocked(
                 "New nodes have settings that would lose data, open access or break clients: "
-                        + String.join("; ", describe(critical))
+                        + String.join("; ", describeMismatches(criticalMismatches))
                         + ". Correct the settings and restart these nodes; the run then continues. If a difference is"
                         + " deliberate, roll back, put it into target.settings and plan again",
-                CHECK_AGAIN);
+                RECHECK_INTERVAL);
     }
 
     /** Returns lines that list what was compared, what differs and what was not checked. */
@@ -89,31 +89,31 @@ public final class SettingsComparison {
         List<String> lines = new ArrayList<>();
         if (!nodes.isEmpty()) {
             lines.add("Compared " + Plurals.format(keys.size(), "setting") + " on " + String.join(", ", nodes) + ": "
-                    + (critical.isEmpty()
+                    + (criticalMismatches.isEmpty()
                             ? "no critical difference"
-                            : Plurals.format(critical.size(), "critical difference")));
+                            : Plurals.format(criticalMismatches.size(), "critical difference")));
         }
-        describe(critical).forEach(line -> lines.add("Critical difference: " + line));
-        describe(other).forEach(line -> lines.add("Other difference: " + line));
-        deliberate.forEach((key, value) -> lines.add("Chosen in target.settings: " + key + " is " + value));
-        notChecked.forEach((what, where) -> lines.add("Not checked on " + String.join(", ", where) + ": " + what));
+        describeMismatches(criticalMismatches).forEach(line -> lines.add("Critical difference: " + line));
+        describeMismatches(otherMismatches).forEach(line -> lines.add("Other difference: " + line));
+        deliberateChanges.forEach((key, value) -> lines.add("Chosen in target.settings: " + key + " is " + value));
+        notChecked.forEach((description, affectedNodes) -> lines.add("Not checked on " + String.join(", ", affectedNodes) + ": " + description));
         return lines;
     }
 
-    private static List<String> describe(Map<Mismatch, Set<String>> mismatches) {
+    private static List<String> describeMismatches(Map<Mismatch, Set<String>> mismatches) {
         List<String> lines = new ArrayList<>();
-        mismatches.entrySet().stream().limit(MOST_LISTED).forEach(entry -> {
+        mismatches.entrySet().stream().limit(MAX_LISTED).forEach(entry -> {
             Mismatch mismatch = entry.getKey();
             lines.add(String.join(", ", entry.getValue()) + ": " + mismatch.key() + " is " + mismatch.actual()
                     + ", expected " + mismatch.expected());
         });
-        if (mismatches.size() > MOST_LISTED) {
-            lines.add("and " + (mismatches.size() - MOST_LISTED) + " more");
+        if (mismatches.size() > MAX_LISTED) {
+            lines.add("and " + (mismatches.size() - MAX_LISTED) + " more");
         }
         return lines;
     }
 
-    private static String show(Optional<String> value) {
+    private static String formatValue(Optional<String> value) {
         return value.map(text -> text.isEmpty() ? "empty" : text).orElse("not set");
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.convoy.execution.store.JsonMemory;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -131,10 +131,10 @@ class ReleaseUpgradeIT {
         List<String> losses = new ArrayList<>();
         Map<String, JsonNode> plans = new HashMap<>();
         for (JsonNode row : server.query("select cluster, revision, document from plan")) {
-            ChangePlan plan = PlanForm.fromYaml(text(row, "document"));
+            ChangePlan plan = PlanSerializer.fromYaml(text(row, "document"));
             JsonNode stored = Release.parseYaml(text(row, "document"));
             losses.addAll(AnswerComparison.findDifferences(
-                    "plan of " + text(row, "cluster"), stored, Release.parseYaml(PlanForm.yaml(plan))));
+                    "plan of " + text(row, "cluster"), stored, Release.parseYaml(PlanSerializer.toYaml(plan))));
             plans.put(text(row, "cluster") + "/" + text(row, "revision"), stored);
         }
         List<JsonNode> memories = new ArrayList<>(release.readJsonLines("step-memory.jsonl"));

@@ -3,7 +3,7 @@ package io.convoy.compatibility;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.plan.model.StepFamily;
+import io.convoy.plan.model.StepTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class ReleasedInterfacesTest {
 
     @Test
     void everyKindOfStepHasAHandler() {
-        assertThat(build.findHandlers().keySet()).containsAll(StepFamily.variants());
+        assertThat(build.findHandlers().keySet()).containsAll(StepTypes.allTypes());
     }
 
     /** The runs of a fixture connect to its addresses while other tests have clusters in the lab. */

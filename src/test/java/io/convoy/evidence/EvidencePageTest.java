@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.PostgresForTests;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
-import io.convoy.evidence.Evidence.Proof;
-import io.convoy.evidence.Evidence.Word;
+import io.convoy.evidence.Evidence.StepEvidence;
+import io.convoy.evidence.Evidence.OperatorDecision;
 import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.notes.Measurement;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -28,7 +28,7 @@ class EvidencePageTest {
     void everySectionIsRenderedAndItsTextIsEscaped() {
         EvidenceDocument document = EvidenceDocument.of(fullEvidence());
 
-        assertThat(EvidencePage.of(document))
+        assertThat(EvidencePage.renderPage(document))
                 .doesNotContain("<script")
                 .contains("&lt;script&gt;&quot;a&quot; &amp; &#39;b&#39; {c}&lt;/script&gt;", "<code>orders</code>")
                 .contains("An operator accepted a loss of data", "and not checked: 1.", "2 attempts", "Not observed")
@@ -43,13 +43,13 @@ class EvidencePageTest {
     void aRunThatHasNotEndedHasNoDigest() {
         EvidenceDocument document = EvidenceDocument.of(emptyEvidence());
 
-        assertThat(EvidencePage.body(document))
+        assertThat(EvidencePage.renderBody(document))
                 .contains("needs attention", "No check has been completed", "none before the run has ended")
                 .doesNotContain(document.digest().value(), "What is left", "What was measured");
     }
 
     static Evidence fullEvidence() {
-        List<Word> words = List.of(new Word(AT, TEXT, TEXT, TEXT));
+        List<OperatorDecision> words = List.of(new OperatorDecision(AT, TEXT, TEXT, TEXT));
         return new Evidence(
                 TEXT,
                 TEXT,
@@ -58,7 +58,7 @@ class EvidencePageTest {
                 "SUCCEEDED",
                 AT,
                 Optional.of(AT.plusSeconds(90)),
-                new Evidence.Plan(1, TEXT, TEXT, "`orders` " + TEXT),
+                new Evidence.PlanReference(1, TEXT, TEXT, "`orders` " + TEXT),
                 words,
                 List.of(proof("DONE", 1, List.of(TEXT)), proof(Evidence.OVERRIDDEN, 2, List.of(TEXT, TEXT))),
                 words,
@@ -76,7 +76,7 @@ class EvidencePageTest {
                 "NEEDS_ATTENTION",
                 AT,
                 Optional.empty(),
-                new Evidence.Plan(1, "digest", "strategy", "Summary"),
+                new Evidence.PlanReference(1, "digest", "strategy", "Summary"),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -85,8 +85,8 @@ class EvidencePageTest {
                 List.of());
     }
 
-    private static Proof proof(String status, int attempts, List<String> seen) {
-        return new Proof(
+    private static StepEvidence proof(String status, int attempts, List<String> seen) {
+        return new StepEvidence(
                 new StepId("010-check"),
                 TEXT,
                 TEXT,

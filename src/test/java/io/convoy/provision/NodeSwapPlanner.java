@@ -40,7 +40,7 @@ public final class NodeSwapPlanner implements Planner {
         Datacenter old = cluster.datacenters().get(0);
         Datacenter fresh = cluster.target().orElseThrow().datacenters().get(0).datacenter();
         Map<String, String> settings = new TreeMap<>(Provisioning.of(cluster).settings());
-        settings.put("listeners", "http://" + NodeOrder.ADDRESS + ":" + PORT);
+        settings.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
         Step start = new ProvisionNodes(fresh.name(), SOFTWARE, cluster.version(), nodes(cluster, fresh), settings);
         Step delete = new RetireNodes(
                 old.name(), SOFTWARE, cluster.version(), nodes(cluster, old), Optional.of(Map.of("http", PORT)));

@@ -58,7 +58,7 @@ class RetireNodesHandlerTest {
 
     @Test
     void eachNodeIsLookedAtAgainRightBeforeItGoes() {
-        Membership late = new Members() {
+        NodeMembershipCheck late = new Members() {
             @Override
             public Optional<Outcome> obstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 // Something comes to the second node while the first one is being discarded.
@@ -77,7 +77,7 @@ class RetireNodesHandlerTest {
 
     @Test
     void theStepIsNotDoneIfSomethingCameToANodeThatPeopleHaveJustStopped() {
-        Membership late = new Members() {
+        NodeMembershipCheck late = new Members() {
             @Override
             public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 members.add("two");
@@ -102,7 +102,7 @@ class RetireNodesHandlerTest {
     @Test
     void votesAreTakenOnlyAfterDifferencesAreAcceptedAndBeforeANodeGoes() {
         Outcome stopping = Outcome.waiting("one stops, before it loses its vote", Duration.ZERO);
-        Membership voters = new Members() {
+        NodeMembershipCheck voters = new Members() {
             @Override
             public Optional<Outcome> withdrawal(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
                 asked.add("votes");
@@ -154,7 +154,7 @@ class RetireNodesHandlerTest {
         return advance(new Members());
     }
 
-    private Outcome advance(Membership membership) {
+    private Outcome advance(NodeMembershipCheck membership) {
         Instant now = Instant.EPOCH;
         return Retirement.of(new FakeProvisioner(), membership, run -> differences)
                 .advance(
@@ -185,7 +185,7 @@ class RetireNodesHandlerTest {
         return new PlannedNode(name, "r1", Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    private class Members implements Membership {
+    private class Members implements NodeMembershipCheck {
 
         @Override
         public boolean knows(String software) {

@@ -14,9 +14,9 @@ public final class Retirement {
     private Retirement() {}
 
     public static StatelessHandler<RetireNodes> of(
-            Provisioner provisioner, Membership membership, ForeignChanges changes) {
+            Provisioner provisioner, NodeMembershipCheck membership, ForeignChanges changes) {
         return new RetireNodesHandler(
-                new Provisioners(() -> provisioner), new AtOnce(), new DiscardGuard(List.of(membership), changes));
+                new ProvisionerSelector(() -> provisioner), new AtOnce(), new NodeDeletionGuard(List.of(membership), changes));
     }
 
     record AtOnce() implements ProvisionSettings {
@@ -32,7 +32,7 @@ public final class Retirement {
         }
 
         @Override
-        public Map<String, Named> provisioners() {
+        public Map<String, NamedProvisioner> provisioners() {
             return Map.of();
         }
 

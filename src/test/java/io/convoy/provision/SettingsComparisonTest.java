@@ -12,21 +12,21 @@ class SettingsComparisonTest {
 
     @Test
     void aCriticalDifferenceBlocksAndNamesNodesKeyAndBothValues() {
-        comparison.compare("b1", "log.retention.hours", Optional.of("8760"), Optional.of("168"), true);
-        comparison.compare("b2", "log.retention.hours", Optional.of("8760"), Optional.of("168"), true);
+        comparison.compareSetting("b1", "log.retention.hours", Optional.of("8760"), Optional.of("168"), true);
+        comparison.compareSetting("b2", "log.retention.hours", Optional.of("8760"), Optional.of("168"), true);
 
-        assertThat(comparison.outcome())
+        assertThat(comparison.toOutcome())
                 .isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                         .contains("b1, b2: log.retention.hours is 168, expected 8760"));
     }
 
     @Test
     void otherDifferencesAndWhatWasNotCheckedAreEvidenceWithoutSecrets() {
-        comparison.compare("b1", "num.io.threads", Optional.of("8"), Optional.empty(), false);
-        comparison.compare("b1", "ssl.key.password", Optional.of("hunter2"), Optional.of("hunter3"), true);
-        comparison.notChecked("b1", "free disk");
+        comparison.compareSetting("b1", "num.io.threads", Optional.of("8"), Optional.empty(), false);
+        comparison.compareSetting("b1", "ssl.key.password", Optional.of("hunter2"), Optional.of("hunter3"), true);
+        comparison.recordNotChecked("b1", "free disk");
 
-        assertThat(comparison.outcome())
+        assertThat(comparison.toOutcome())
                 .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(String.join("\n", done.evidence()))
                         .contains(
                                 "num.io.threads is not set, expected 8",

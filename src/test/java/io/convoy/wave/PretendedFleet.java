@@ -12,7 +12,7 @@ import io.convoy.execution.store.RunStore;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.plan.review.PlanRevision;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.Dependent;
 import java.nio.charset.StandardCharsets;
@@ -43,12 +43,12 @@ public class PretendedFleet {
     private final String name = "pretend-" + UUID.randomUUID().toString().substring(0, 8);
     private final List<ClusterName> all = new ArrayList<>();
     private final InventoryImporter imports;
-    private final Plans plans;
+    private final PlanService plans;
     private final Runs runs;
     private final RunStore store;
     private final Clock clock;
 
-    PretendedFleet(InventoryImporter imports, Plans plans, Runs runs, RunStore store, Clock clock) {
+    PretendedFleet(InventoryImporter imports, PlanService plans, Runs runs, RunStore store, Clock clock) {
         this.imports = imports;
         this.plans = plans;
         this.runs = runs;
@@ -82,16 +82,16 @@ public class PretendedFleet {
     }
 
     public PlanRevision plan(ClusterName cluster) {
-        return plans.make(cluster, ANN).revision();
+        return plans.createPlan(cluster, ANN).revision();
     }
 
     public void approve(PlanRevision plan) {
-        plans.approve(plan.cluster(), plan.revision(), plan.digest(), "", ANN);
+        plans.approvePlan(plan.cluster(), plan.revision(), plan.digest(), "", ANN);
     }
 
     /** Starts a run as admission does, in the caller's transaction. */
     public Run start(ClusterName cluster, String wave) {
-        PlanRevision plan = plans.latest(cluster).orElseThrow();
+        PlanRevision plan = plans.findLatest(cluster).orElseThrow();
         return runs.start(cluster, wave, plan.revision(), plan.digest(), ANN);
     }
 

@@ -90,7 +90,7 @@ record DatacenterWish(String context, KubernetesObject resource) {
 
     private NodeOrder order(String pod, String rack, List<String> seeds) {
         Map<String, String> settings =
-                TestClusterSettings.of(clusterName(), seeds.isEmpty() ? List.of(NodeOrder.ADDRESS) : seeds);
+                TestClusterSettings.of(clusterName(), seeds.isEmpty() ? List.of(NodeOrder.ADDRESS_PLACEHOLDER) : seeds);
         settings.putAll(settings());
         return new NodeOrder(
                 ring(),

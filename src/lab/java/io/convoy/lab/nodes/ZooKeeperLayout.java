@@ -43,7 +43,7 @@ public record ZooKeeperLayout(
         // The AdminServer would listen on every interface.
         settings.putIfAbsent("admin.enableServer", "false");
         numbers().forEach(other -> settings.put("server." + other, ZooKeeperKind.participant(address(other))));
-        settings.put(NodeOrder.NUMBER, Integer.toString(number));
+        settings.put(NodeOrder.NODE_ID_KEY, Integer.toString(number));
         return new NodeOrder(
                 cluster,
                 "zookeeper-" + number,

@@ -47,7 +47,7 @@ public record CassandraKind() implements ServerKind {
     @Override
     public List<String> contacts(Map<String, String> settings) {
         return List.of(settings.getOrDefault("seeds", "")
-                .replace(NodeOrder.ADDRESS, "")
+                .replace(NodeOrder.ADDRESS_PLACEHOLDER, "")
                 .split("\\s*,\\s*"));
     }
 

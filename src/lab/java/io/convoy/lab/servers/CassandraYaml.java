@@ -46,8 +46,8 @@ final class CassandraYaml {
         settings.putAll(node.settings());
         settings.keySet().removeIf(key -> key.startsWith(JAVA_PROPERTY) || key.startsWith(VARIABLE));
         settings.replaceAll(
-                (key, value) -> resolveSecrets(node, key, value.replace(NodeOrder.ADDRESS, node.address())));
-        return NodeFiles.of(node.toOrder(settings));
+                (key, value) -> resolveSecrets(node, key, value.replace(NodeOrder.ADDRESS_PLACEHOLDER, node.address())));
+        return NodeFiles.render(node.toOrder(settings));
     }
 
     /**

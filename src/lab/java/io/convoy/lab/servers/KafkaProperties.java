@@ -58,7 +58,7 @@ final class KafkaProperties {
             settings.computeIfPresent(
                     key, (unused, value) -> WILDCARD_HOST.matcher(value).replaceAll("://" + node.address() + ":"));
         }
-        Map<String, String> files = NodeFiles.of(node.toOrder(settings));
+        Map<String, String> files = NodeFiles.render(node.toOrder(settings));
         if (files.values().stream().noneMatch(text -> BIND_ADDRESS.matcher(text).find())) {
             throw new LabException(
                     "The order for " + node.node() + " has no listeners, so the node would listen on every interface");

@@ -29,7 +29,7 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
 
     ServerCommand start() {
         forgetReconfigurations();
-        NodeFiles.of(order())
+        NodeFiles.render(order())
                 .forEach((name, text) -> StoredFile.replace(
                         name.equals("myid")
                                 ? directory.data().resolve(name)
@@ -56,8 +56,8 @@ record ZooKeeperCommand(NodeDescription node, NodeDirectory directory, ServerSof
 
     /** Returns the node's order with its data directories pointing into the lab. */
     private NodeOrder order() {
-        if (!node.settings().containsKey(NodeOrder.NUMBER)) {
-            throw new LabException("A ZooKeeper server's settings lack " + NodeOrder.NUMBER);
+        if (!node.settings().containsKey(NodeOrder.NODE_ID_KEY)) {
+            throw new LabException("A ZooKeeper server's settings lack " + NodeOrder.NODE_ID_KEY);
         }
         Map<String, String> settings = new TreeMap<>(node.settings());
         settings.put("dataDir", directory.data().toString());

@@ -42,7 +42,7 @@ class EvidenceResource {
             description = "The ETag is the SHA-256 of the JSON. Once the run has ended the JSON stays the same, and the"
                     + " audit log has its digest (evidence.recorded).")
     public Response json(@PathParam("name") ClusterName name) {
-        EvidenceDocument document = reports.of(name, caller.actor());
+        EvidenceDocument document = reports.createReport(name, caller.actor());
         return Response.ok(document.json())
                 .tag(new EntityTag(document.digest().value()))
                 .build();
@@ -54,7 +54,7 @@ class EvidenceResource {
     public Response html(@PathParam("name") ClusterName name) {
         // The report is sent as a download because it has inline styles, which are not allowed on pages that Convoy
         // serves.
-        return Response.ok(EvidencePage.of(reports.of(name, caller.actor())))
+        return Response.ok(EvidencePage.renderPage(reports.createReport(name, caller.actor())))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"evidence-" + name + ".html\"")
                 .build();
     }

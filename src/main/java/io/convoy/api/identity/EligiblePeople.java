@@ -34,7 +34,7 @@ record EligiblePeople(List<TokenHolder> all, FleetLocation place, boolean takesT
      */
     Optional<String> objectionToRun(ChangePlan plan, Actor approver) {
         return plan.steps().stream()
-                .filter(step -> step.apply().asksPerson())
+                .filter(step -> step.apply().waitsForOperator())
                 .flatMap(step -> objection(
                         "answer its step " + step.id() + " (" + step.title() + ")",
                         Permission.GATE_ANSWER,

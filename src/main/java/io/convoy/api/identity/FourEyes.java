@@ -13,7 +13,7 @@ import io.convoy.inventory.store.InventoryStore;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.wave.admission.Waves;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -32,11 +32,11 @@ public class FourEyes {
 
     private final Set<Environment> environments;
     private final InventoryStore inventory;
-    private final Plans plans;
+    private final PlanService plans;
     private final Waves waves;
     private final CallerIdentity caller;
 
-    FourEyes(FourEyesConfig config, InventoryStore inventory, Plans plans, Waves waves, CallerIdentity caller) {
+    FourEyes(FourEyesConfig config, InventoryStore inventory, PlanService plans, Waves waves, CallerIdentity caller) {
         this.environments = config.environments().orElse(Set.of()).stream()
                 .map(Environment::parse)
                 .collect(Collectors.toUnmodifiableSet());
@@ -64,7 +64,7 @@ public class FourEyes {
         if (environments.isEmpty()) {
             return;
         }
-        Map<ClusterName, Approval> approvals = plans.standingApprovals();
+        Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
         for (ClusterName cluster : clusters.get()) {
             Optional.ofNullable(approvals.get(cluster))
                     .filter(approval -> takesTwo(cluster))
@@ -90,7 +90,7 @@ public class FourEyes {
     }
 
     private void refuseApprover(Run run, Permission permission, String action) {
-        plans.approvals(run.cluster()).stream()
+        plans.listApprovals(run.cluster()).stream()
                 .filter(approval -> approval.revision() == run.planRevision())
                 .findFirst()
                 .ifPresent(approval ->
@@ -98,7 +98,7 @@ public class FourEyes {
     }
 
     private boolean isPointOfNoReturn(Run run, StepId step) {
-        return plans.find(run.cluster(), run.planRevision()).plan().steps().stream()
+        return plans.requireRevision(run.cluster(), run.planRevision()).plan().steps().stream()
                 .anyMatch(
                         planned -> planned.id().equals(step) && planned.apply() instanceof GeneralStep.PointOfNoReturn);
     }

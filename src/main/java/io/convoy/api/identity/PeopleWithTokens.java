@@ -5,7 +5,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.tokens.TokenHolders;
 import io.convoy.plan.review.Approval;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.wave.admission.MissingPeople;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -20,9 +20,9 @@ class PeopleWithTokens implements MissingPeople {
     private final TokenHolders holders;
     private final ClusterPlaces places;
     private final FourEyes fourEyes;
-    private final Plans plans;
+    private final PlanService plans;
 
-    PeopleWithTokens(TokenHolders holders, ClusterPlaces places, FourEyes fourEyes, Plans plans) {
+    PeopleWithTokens(TokenHolders holders, ClusterPlaces places, FourEyes fourEyes, PlanService plans) {
         this.holders = holders;
         this.places = places;
         this.fourEyes = fourEyes;
@@ -37,11 +37,11 @@ class PeopleWithTokens implements MissingPeople {
     private Optional<String> objection(ClusterName cluster) {
         EligiblePeople people =
                 new EligiblePeople(holders.listHolders(), places.of(cluster).orElse(FleetLocation.FLEET), fourEyes.takesTwo(cluster));
-        Optional<Approval> approval = plans.approval(cluster);
+        Optional<Approval> approval = plans.findActiveApproval(cluster);
         return approval.isPresent()
                 ? people.objectionToRun(
-                        plans.find(cluster, approval.get().revision()).plan(),
+                        plans.requireRevision(cluster, approval.get().revision()).plan(),
                         approval.get().by())
-                : plans.latest(cluster).flatMap(plan -> people.objectionToApproval(plan.createdBy()));
+                : plans.findLatest(cluster).flatMap(plan -> people.objectionToApproval(plan.createdBy()));
     }
 }

@@ -9,7 +9,7 @@ import io.convoy.inventory.discovery.ImportCredentialsCheck;
 import io.convoy.inventory.store.ImportResult;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.RemovalPolicy;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
@@ -20,10 +20,10 @@ public class ImportOrders {
 
     private final InventoryImporter imports;
     private final ImportCredentialsCheck logins;
-    private final Plans plans;
+    private final PlanService plans;
     private final CallerIdentity caller;
 
-    ImportOrders(InventoryImporter imports, ImportCredentialsCheck logins, Plans plans, CallerIdentity caller) {
+    ImportOrders(InventoryImporter imports, ImportCredentialsCheck logins, PlanService plans, CallerIdentity caller) {
         this.imports = imports;
         this.logins = logins;
         this.plans = plans;
@@ -42,11 +42,11 @@ public class ImportOrders {
 
     private void checkLogins(ImportSources sources, Optional<String> fleet) {
         if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
-            Set<ClusterName> planned = plans.planned();
+            Set<ClusterName> planned = plans.findPlannedClusters();
             logins.requireAllowedDestinations(
                     imports.readFleet(sources, fleet),
                     cluster -> planned.contains(cluster)
-                            && !plans.approvals(cluster).isEmpty());
+                            && !plans.listApprovals(cluster).isEmpty());
         }
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.inventory.Clusters;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -19,9 +19,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class ClientsResource {
 
     private final Clusters clusters;
-    private final Plans plans;
+    private final PlanService plans;
 
-    ClientsResource(Clusters clusters, Plans plans) {
+    ClientsResource(Clusters clusters, PlanService plans) {
         this.clusters = clusters;
         this.plans = plans;
     }
@@ -31,7 +31,7 @@ class ClientsResource {
     @Operation(summary = "Who uses the cluster at this moment; Convoy asks the cluster")
     public ClientsBody clients(@PathParam("name") String name) {
         Cluster cluster = clusters.named(name).cluster();
-        Optional<List<String>> clients = plans.clients(cluster);
+        Optional<List<String>> clients = plans.describeClients(cluster);
         return new ClientsBody(cluster.name().value(), clients.isPresent(), clients.orElse(List.of()));
     }
 }

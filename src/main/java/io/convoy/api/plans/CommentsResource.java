@@ -9,8 +9,8 @@ import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
 import io.convoy.identity.roles.Permission;
 import io.convoy.plan.review.PlanComment;
-import io.convoy.plan.review.PlanComments;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanCommentService;
+import io.convoy.plan.review.PlanService;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 class CommentsResource {
 
     private final Clusters clusters;
-    private final Plans plans;
-    private final PlanComments comments;
+    private final PlanService plans;
+    private final PlanCommentService comments;
     private final CallerIdentity caller;
 
-    CommentsResource(Clusters clusters, Plans plans, PlanComments comments, CallerIdentity caller) {
+    CommentsResource(Clusters clusters, PlanService plans, PlanCommentService comments, CallerIdentity caller) {
         this.clusters = clusters;
         this.plans = plans;
         this.comments = comments;
@@ -59,7 +59,7 @@ class CommentsResource {
     @Operation(summary = "Comments on all revisions of the cluster's plan, oldest first")
     public Page<CommentBody> list(@PathParam("name") String name) {
         return new Page<>(
-                comments.all(cluster(name)).stream().map(CommentBody::of).toList(), null);
+                comments.findByCluster(cluster(name)).stream().map(CommentBody::of).toList(), null);
     }
 
     @POST
@@ -71,9 +71,9 @@ class CommentsResource {
         if (order == null || order.text() == null) {
             throw Refusal.invalidAt("/text", "Send what you want to say: {\"text\": …, \"step\": …}");
         }
-        String revision = Optional.ofNullable(order.revision()).orElse(Plans.LATEST);
-        PlanComment comment = comments.add(
-                plans.find(cluster(name), revision),
+        String revision = Optional.ofNullable(order.revision()).orElse(PlanService.LATEST);
+        PlanComment comment = comments.addComment(
+                plans.requireRevision(cluster(name), revision),
                 Optional.ofNullable(order.step()).map(StepId::parse),
                 order.text(),
                 caller.actor());
@@ -88,7 +88,7 @@ class CommentsResource {
     @Operation(summary = "Resolve a comment")
     public CommentBody resolve(@PathParam("name") String name, @PathParam("id") long id, @Nullable Answer answer) {
         String words = answer == null || answer.answer() == null ? "" : answer.answer();
-        return CommentBody.of(comments.resolve(cluster(name), id, words, caller.actor()));
+        return CommentBody.of(comments.resolveComment(cluster(name), id, words, caller.actor()));
     }
 
     @DELETE
@@ -96,7 +96,7 @@ class CommentsResource {
     @Path("/{id}/resolution")
     @Operation(summary = "Reopen a comment")
     public CommentBody reopen(@PathParam("name") String name, @PathParam("id") long id) {
-        return CommentBody.of(comments.reopen(cluster(name), id, caller.actor()));
+        return CommentBody.of(comments.reopenComment(cluster(name), id, caller.actor()));
     }
 
     private ClusterName cluster(String name) {

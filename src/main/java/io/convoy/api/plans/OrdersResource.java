@@ -39,7 +39,7 @@ class OrdersResource {
             @QueryParam("after") @Nullable String after) {
         Page<PlannedOrder> page = Paging.of(limit, after)
                 .of(
-                        orders.of(clusters.named(name).cluster()),
+                        orders.listOrders(clusters.named(name).cluster()),
                         planned -> planned.step() + "/" + planned.order().node());
         return new Page<>(page.items().stream().map(OrderBody::of).toList(), page.next());
     }

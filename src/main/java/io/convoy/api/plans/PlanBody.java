@@ -1,7 +1,7 @@
 package io.convoy.api.plans;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
 import java.time.Instant;
@@ -32,6 +32,6 @@ public record PlanBody(
                 revision.createdAt(),
                 revision.createdBy().name(),
                 approval.map(ApprovalBody::of).orElse(null),
-                PlanForm.json(revision.plan()));
+                PlanSerializer.toJson(revision.plan()));
     }
 }

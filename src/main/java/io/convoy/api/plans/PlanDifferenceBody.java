@@ -31,7 +31,7 @@ public record PlanDifferenceBody(
 
         static Field of(PlanDifference.FieldChange change) {
             return new Field(
-                    change.pointer(), change.then().orElse(null), change.now().orElse(null));
+                    change.pointer(), change.oldValue().orElse(null), change.newValue().orElse(null));
         }
     }
 
@@ -54,8 +54,8 @@ public record PlanDifferenceBody(
         static FactDifference of(FactChange change) {
             return new FactDifference(
                     change.name(),
-                    change.then().orElse(null),
-                    change.now().orElse(null),
+                    change.oldValue().orElse(null),
+                    change.newValue().orElse(null),
                     change.weight().name());
         }
     }

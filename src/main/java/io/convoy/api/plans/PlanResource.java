@@ -8,10 +8,10 @@ import io.convoy.api.identity.FourEyes;
 import io.convoy.api.inventory.Clusters;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.review.PlanRevision;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 class PlanResource {
 
     private final Clusters clusters;
-    private final Plans plans;
+    private final PlanService plans;
     private final CallerIdentity caller;
     private final FourEyes fourEyes;
 
-    PlanResource(Clusters clusters, Plans plans, CallerIdentity caller, FourEyes fourEyes) {
+    PlanResource(Clusters clusters, PlanService plans, CallerIdentity caller, FourEyes fourEyes) {
         this.clusters = clusters;
         this.plans = plans;
         this.caller = caller;
@@ -58,7 +58,7 @@ class PlanResource {
             @QueryParam("after") @Nullable String after) {
         return Paging.of(limit, after)
                 .of(
-                        plans.revisions(cluster(name)).stream()
+                        plans.listRevisions(cluster(name)).stream()
                                 .map(PlanSummary::of)
                                 .toList(),
                         summary -> String.valueOf(summary.revision()));
@@ -74,7 +74,7 @@ class PlanResource {
             description = "A PlanBody: the latest revision, because nothing has changed since")
     @APIResponse(responseCode = "409", description = "The cluster has no target, or its strategy is unknown")
     public Response make(@PathParam("name") String name, @Context UriInfo uri) {
-        Plans.Made made = plans.make(cluster(name), caller.actor());
+        PlanService.PlanningResult made = plans.createPlan(cluster(name), caller.actor());
         URI location = uri.getAbsolutePathBuilder()
                 .path(String.valueOf(made.revision().revision()))
                 .build();
@@ -91,7 +91,7 @@ class PlanResource {
     @Operation(summary = "One revision (a number, or latest) as JSON, application/yaml or text/markdown")
     @APIResponse(responseCode = "200", description = "A PlanBody, the canonical YAML, or the text for reviewers")
     public PlanBody json(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return body(plans.find(cluster(name), revision));
+        return body(plans.requireRevision(cluster(name), revision));
     }
 
     @GET
@@ -99,7 +99,7 @@ class PlanResource {
     @Path("/{revision}")
     @Produces("application/yaml;qs=0.9")
     public String yaml(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return PlanForm.yaml(plans.find(cluster(name), revision).plan());
+        return PlanSerializer.toYaml(plans.requireRevision(cluster(name), revision).plan());
     }
 
     @GET
@@ -107,7 +107,7 @@ class PlanResource {
     @Path("/{revision}")
     @Produces("text/markdown;qs=0.8")
     public String markdown(@PathParam("name") String name, @PathParam("revision") String revision) {
-        return PlanMarkdown.of(plans.find(cluster(name), revision).plan());
+        return PlanMarkdown.render(plans.requireRevision(cluster(name), revision).plan());
     }
 
     @GET
@@ -119,10 +119,10 @@ class PlanResource {
             @PathParam("revision") String revision,
             @QueryParam("against") @Nullable String against) {
         ClusterName cluster = cluster(name);
-        int later = plans.find(cluster, revision).revision();
+        int later = plans.requireRevision(cluster, revision).revision();
         String other = Optional.ofNullable(against).orElse(String.valueOf(later - 1));
-        int earlier = plans.find(cluster, other).revision();
-        return PlanDifferenceBody.of(later, earlier, plans.difference(cluster, earlier, later));
+        int earlier = plans.requireRevision(cluster, other).revision();
+        return PlanDifferenceBody.of(later, earlier, plans.compareRevisions(cluster, earlier, later));
     }
 
     @PUT
@@ -137,10 +137,10 @@ class PlanResource {
             @PathParam("name") String name, @PathParam("revision") String revision, @Nullable ApprovalRequest request) {
         ApprovalRequest asked = request == null ? new ApprovalRequest(null, null) : request;
         ClusterName cluster = cluster(name);
-        PlanRevision plan = plans.find(cluster, revision);
+        PlanRevision plan = plans.requireRevision(cluster, revision);
         fourEyes.beforeApproval(plan);
         return ApprovalBody.of(
-                plans.approve(cluster, plan.revision(), asked.reviewed(), asked.commentOrEmpty(), caller.actor()));
+                plans.approvePlan(cluster, plan.revision(), asked.reviewed(), asked.commentOrEmpty(), caller.actor()));
     }
 
     @DELETE
@@ -150,7 +150,7 @@ class PlanResource {
     @APIResponse(responseCode = "204", description = "The approval was withdrawn")
     public void withdraw(@PathParam("name") String name, @PathParam("revision") String revision) {
         ClusterName cluster = cluster(name);
-        plans.withdraw(cluster, plans.find(cluster, revision).revision(), caller.actor());
+        plans.withdrawApproval(cluster, plans.requireRevision(cluster, revision).revision(), caller.actor());
     }
 
     private ClusterName cluster(String name) {
@@ -158,6 +158,6 @@ class PlanResource {
     }
 
     private PlanBody body(PlanRevision revision) {
-        return PlanBody.of(revision, plans.approval(revision.cluster(), revision.revision()));
+        return PlanBody.of(revision, plans.findActiveApproval(revision.cluster(), revision.revision()));
     }
 }

@@ -66,7 +66,7 @@ record ReviewBody(
                     step.command(),
                     step.planned().expected(),
                     step.planned().limit(),
-                    step.undone(),
+                    step.undoResult(),
                     step.undoNote(),
                     approved.contains(step.id()));
         }
@@ -82,7 +82,7 @@ record ReviewBody(
                 document.plan().summary(),
                 document.plan().isBlocked(),
                 document.plan().expected(),
-                document.ofPeople(),
+                document.expectedOperatorWait(),
                 document.plan().pointOfNoReturn().map(StepId::value),
                 review.approval().map(ApprovalBody::of).orElse(null),
                 review.openComments().size(),
@@ -91,8 +91,8 @@ record ReviewBody(
                         .map(chapter -> phase(chapter, approved))
                         .toList(),
                 document.rollback().stream().map(step -> step.id().value()).toList(),
-                document.felt(),
-                document.beyond());
+                document.clientImpacts(),
+                document.residualRisks());
     }
 
     private static PhaseBody phase(PlanDocument.Chapter chapter, Set<StepId> approved) {

@@ -3,8 +3,8 @@ package io.convoy.api.plans;
 import io.convoy.api.http.Needs;
 import io.convoy.api.inventory.Clusters;
 import io.convoy.identity.roles.Permission;
-import io.convoy.plan.review.PlanReviews;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanReviewAssembler;
+import io.convoy.plan.review.PlanService;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -17,10 +17,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class ReviewResource {
 
     private final Clusters clusters;
-    private final Plans plans;
-    private final PlanReviews reviews;
+    private final PlanService plans;
+    private final PlanReviewAssembler reviews;
 
-    ReviewResource(Clusters clusters, Plans plans, PlanReviews reviews) {
+    ReviewResource(Clusters clusters, PlanService plans, PlanReviewAssembler reviews) {
         this.clusters = clusters;
         this.plans = plans;
         this.reviews = reviews;
@@ -33,6 +33,6 @@ class ReviewResource {
                     + " which steps are as in the approved revision")
     public ReviewBody review(@PathParam("name") String name, @PathParam("revision") String revision) {
         return ReviewBody.of(
-                reviews.of(plans.find(clusters.named(name).cluster().name(), revision)));
+                reviews.assembleReview(plans.requireRevision(clusters.named(name).cluster().name(), revision)));
     }
 }

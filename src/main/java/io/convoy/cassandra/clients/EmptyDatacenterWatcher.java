@@ -93,7 +93,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 .distinct()
                 .filter(datacenter -> position.begun(SetReplication.class)
                         .anyMatch(step -> !Keyspace.isSystem(step.keyspace())
-                                && step.replication().in(datacenter) > 0))
+                                && step.replication().replicasIn(datacenter) > 0))
                 .toList();
     }
 

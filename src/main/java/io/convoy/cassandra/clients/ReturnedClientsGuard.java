@@ -60,7 +60,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
         if (step instanceof SetReplication change) {
             Optional<Replication> present = sampler.findReplication(context.cluster(), change.keyspace());
             proofs.keySet()
-                    .removeIf(datacenter -> present.map(replication -> replication.in(datacenter))
+                    .removeIf(datacenter -> present.map(replication -> replication.replicasIn(datacenter))
                                     .orElse(0)
                             == 0);
         }
@@ -132,6 +132,6 @@ final class ReturnedClientsGuard implements DeletionGuard {
     private static boolean withdraws(Step step, String datacenter) {
         return step instanceof SetReplication change
                 && !Keyspace.isSystem(change.keyspace())
-                && change.replication().in(datacenter) == 0;
+                && change.replication().replicasIn(datacenter) == 0;
     }
 }

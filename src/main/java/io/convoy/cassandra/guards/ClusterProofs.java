@@ -26,7 +26,7 @@ interface ClusterProofs {
 
         int countReplicas(String keyspace, String datacenter) {
             Replication replication = keyspaces.get(keyspace);
-            return replication == null ? 0 : replication.in(datacenter);
+            return replication == null ? 0 : replication.replicasIn(datacenter);
         }
 
         boolean hasNodes(String datacenter) {

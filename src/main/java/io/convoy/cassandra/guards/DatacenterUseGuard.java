@@ -127,7 +127,7 @@ final class DatacenterUseGuard implements DeletionGuard {
             String keyspace, String datacenter, ClusterProofs.Placement placement, Position position) {
         return PlanQueries.findFrom(position.plan(), position.step(), SetReplication.class)
                 .filter(change -> change.keyspace().equals(keyspace)
-                        && change.replication().in(datacenter) == 0)
+                        && change.replication().replicasIn(datacenter) == 0)
                 .anyMatch(change -> change.replication().factors().entrySet().stream()
                         .allMatch(staying -> placement.countReplicas(keyspace, staying.getKey()) >= staying.getValue()
                                 || !placement.hasNodes(staying.getKey())));
@@ -144,7 +144,7 @@ final class DatacenterUseGuard implements DeletionGuard {
                                 .map(keyspace -> List.of(
                                         keyspace.getKey(),
                                         keyspace.getValue().toString(),
-                                        String.valueOf(keyspace.getValue().in(datacenter))))
+                                        String.valueOf(keyspace.getValue().replicasIn(datacenter))))
                                 .toList(),
                 List.of(
                         "A keyspace that was created while a node was already leaving is seen only at the next poll.",

@@ -30,7 +30,7 @@ final class PlanQueries {
     static int countMostReplicas(ChangePlan plan, String keyspace, String datacenter) {
         return find(plan, SetReplication.class)
                 .filter(change -> change.keyspace().equals(keyspace))
-                .mapToInt(change -> change.replication().in(datacenter))
+                .mapToInt(change -> change.replication().replicasIn(datacenter))
                 .max()
                 .orElse(0);
     }

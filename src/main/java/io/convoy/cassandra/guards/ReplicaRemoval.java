@@ -64,7 +64,7 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
     private static Optional<Integer> findReplicasLeft(Step step, String keyspace, String datacenter) {
         if (step instanceof SetReplication change) {
             return change.keyspace().equals(keyspace)
-                    ? Optional.of(change.replication().in(datacenter))
+                    ? Optional.of(change.replication().replicasIn(datacenter))
                     : Optional.empty();
         }
         return Keyspace.isKeptByOperators(keyspace) ? Optional.of(0) : Optional.empty();

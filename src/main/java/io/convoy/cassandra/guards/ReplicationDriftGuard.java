@@ -70,7 +70,7 @@ final class ReplicationDriftGuard implements DeletionGuard {
         return !isAsFound
                 && current.factors().keySet().stream()
                         .filter(placement::hasNodes)
-                        .anyMatch(datacenter -> current.in(datacenter)
+                        .anyMatch(datacenter -> current.replicasIn(datacenter)
                                 > PlanQueries.countMostReplicas(plan, change.keyspace(), datacenter));
     }
 }

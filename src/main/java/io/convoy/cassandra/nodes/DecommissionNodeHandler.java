@@ -85,6 +85,6 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Lea
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
         return Schema.replications(node).values().stream()
                 .anyMatch(replication ->
-                        replication.in(datacenter) >= ring.in(datacenter).size());
+                        replication.replicasIn(datacenter) >= ring.in(datacenter).size());
     }
 }

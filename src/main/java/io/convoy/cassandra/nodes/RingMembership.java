@@ -15,7 +15,7 @@ import io.convoy.execution.run.StepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
-import io.convoy.provision.Membership;
+import io.convoy.provision.NodeMembershipCheck;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * operator must remove it.
  */
 @Singleton
-final class RingMembership implements Membership {
+final class RingMembership implements NodeMembershipCheck {
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
     private static final Duration LOOK_LATER = Duration.ofSeconds(10);

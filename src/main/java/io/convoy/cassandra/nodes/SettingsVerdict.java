@@ -24,7 +24,7 @@ final class SettingsVerdict {
     SettingsVerdict(VerifySettings step, EffectiveSettings source) {
         this.step = step;
         this.expected = source.with(step.planned()).with(step.chosen());
-        step.chosen().forEach(comparison::deliberate);
+        step.chosen().forEach(comparison::recordDeliberateChange);
     }
 
     /**
@@ -37,9 +37,9 @@ final class SettingsVerdict {
     private void addSecured(String node) {
         if (expected.requiresLogin()) {
             secured.add(node);
-            comparison.notChecked(node, "all other settings, which a later step reads when the node admits logins");
+            comparison.recordNotChecked(node, "all other settings, which a later step reads when the node admits logins");
         } else {
-            comparison.compare(
+            comparison.compareSetting(
                     node,
                     SettingKeys.AUTHENTICATOR,
                     expected.find(SettingKeys.AUTHENTICATOR),
@@ -58,11 +58,11 @@ final class SettingsVerdict {
                 continue;
             }
             if (wanted.filter(value -> value.contains("${node.")).isPresent()) {
-                comparison.notChecked(node, key + ", which differs from node to node");
+                comparison.recordNotChecked(node, key + ", which differs from node to node");
                 continue;
             }
             boolean isEqual = wanted.filter(value -> actual.has(key, value)).isPresent();
-            comparison.compare(node, key, wanted, isEqual ? wanted : actual.find(key), isCritical(key, actual));
+            comparison.compareSetting(node, key, wanted, isEqual ? wanted : actual.find(key), isCritical(key, actual));
             hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key, actual);
         }
         if (expected.requiresLogin() && !actual.requiresLogin()) {
@@ -87,7 +87,7 @@ final class SettingsVerdict {
     }
 
     Outcome outcome() {
-        if (comparison.outcome() instanceof Outcome.Blocked blocked) {
+        if (comparison.toOutcome() instanceof Outcome.Blocked blocked) {
             String exposed = open.isEmpty()
                     ? ""
                     : "Stop " + String.join(", ", open)

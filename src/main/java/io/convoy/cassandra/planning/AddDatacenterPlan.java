@@ -73,7 +73,7 @@ public final class AddDatacenterPlan {
                 new PreflightChecks(policy).judge(all),
                 facts(all),
                 steps(all, new ProvisionedNodes(policy)));
-        return plan.with(overview(all.first()));
+        return plan.withOverview(overview(all.first()));
     }
 
     /** Builds the plan for nodes that a platform such as Kubernetes starts and stops. */
@@ -94,7 +94,7 @@ public final class AddDatacenterPlan {
                 findings,
                 facts(all, platform),
                 steps(all, nodes));
-        return plan.with(overview(all.first()));
+        return plan.withOverview(overview(all.first()));
     }
 
     List<Fact> facts(ClusterMigration all, PlatformPhases platform) {
@@ -138,7 +138,7 @@ public final class AddDatacenterPlan {
         if (!all.first().isOperated()) {
             drafts.add(SettingsSteps.checkSeeds());
         }
-        return StepDraft.numbered(drafts);
+        return StepDraft.assignIds(drafts);
     }
 
     /**
@@ -172,7 +172,7 @@ public final class AddDatacenterPlan {
                         "Have Reaper repair again, by way of " + stays,
                         new ResumeRepairs(stays),
                         policy.pace().schemaChange())
-                .because("Reaper keeps the contact points that it was once given. If they leave, it repairs no more and"
+                .withReason("Reaper keeps the contact points that it was once given. If they leave, it repairs no more and"
                         + " tells nobody.");
         return move.replaces()
                 ? draft.notUndone("This step comes after the point of no return.")
@@ -186,7 +186,7 @@ public final class AddDatacenterPlan {
                         "Clear the rebuild history of the new nodes",
                         new ForgetRebuild(move.targetName()),
                         policy.pace().schemaChange())
-                .because("Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently"
+                .withReason("Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently"
                         + " skip these ranges.")
                 .notUndone("The list is not needed once the rebuild is done.");
     }

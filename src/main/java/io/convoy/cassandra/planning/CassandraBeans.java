@@ -7,8 +7,8 @@ import io.convoy.cassandra.link.Logins;
 import io.convoy.cassandra.link.Platforms;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.PreflightChecks;
-import io.convoy.plan.review.Plans;
-import io.convoy.provision.NodeDirectory;
+import io.convoy.plan.review.PlanService;
+import io.convoy.provision.PlatformNodeDirectory;
 import io.quarkus.arc.All;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -23,12 +23,12 @@ final class CassandraBeans {
     @Produces
     @Singleton
     CassandraConnections links(
-            PlanningSettings planning, CassandraSettings settings, Plans plans, @All List<NodeDirectory> directories) {
+            PlanningSettings planning, CassandraSettings settings, PlanService plans, @All List<PlatformNodeDirectory> directories) {
         PlanningPolicy policy = planning.policy();
         Logins.OwnRole ownRole = new Logins.OwnRole(policy.superuser(), policy.password());
         Credentials credentials = new Credentials(System::getenv, Set.of(policy.password()));
         Logins logins = new Logins(
-                credentials, ownRole, cluster -> !plans.approvals(cluster).isEmpty(), new Platforms(directories));
+                credentials, ownRole, cluster -> !plans.listApprovals(cluster).isEmpty(), new Platforms(directories));
         return new CassandraConnections(logins, settings.patience(), settings.jumpCommands());
     }
 

@@ -65,7 +65,7 @@ final class ClientMove {
 
     private StepDraft compareBeforeStop() {
         return compare("verify-before-stop-", " before the clients stop", false)
-                .because("Whatever is compared and repaired now does not prolong the clients' downtime.")
+                .withReason("Whatever is compared and repaired now does not prolong the clients' downtime.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -76,14 +76,14 @@ final class ClientMove {
                         "Wait until " + source + " has delivered the last commits",
                         new DeliverHints(source),
                         CutoverPhase.APART.multipliedBy(2))
-                .because("A transaction at LOCAL_SERIAL does not wait for its commit to reach " + target
+                .withReason("A transaction at LOCAL_SERIAL does not wait for its commit to reach " + target
                         + ". A commit that a new node missed is still a hint on an old node.")
                 .undoneBy(finishTransactions(), "Transactions in " + target + " are finished before clients go back.");
     }
 
     private StepDraft compareInStandstill() {
         return compare("verify-standstill-", " while the clients are stopped", true)
-                .because(
+                .withReason(
                         "If " + target
                                 + " lacked a commit, the same IF NOT EXISTS could succeed there a second time, and its later timestamp would hide that from every later comparison. Restart no node from the previous comparison until this one: everything would be compared again while the clients are down.")
                 .undoneBy(
@@ -98,12 +98,12 @@ final class ClientMove {
                         "Compare " + target + " with " + source + moment,
                         comparison(isStandstill),
                         policy.pace().secondComparison(move))
-                .within(StepDraft.limit(policy.pace().comparison(move)));
+                .withTimeLimit(StepDraft.defaultLimit(policy.pace().comparison(move)));
     }
 
     private StepDraft go() {
         return draft("cutover", "Move all clients from " + source + " to " + target, go(source, target))
-                .because("The clients' owners do this: set contact points and local datacenter of every driver to "
+                .withReason("The clients' owners do this: set contact points and local datacenter of every driver to "
                         + target + ". Both datacenters serve requests, so clients can move one by one.")
                 .undoneBy(
                         go(target, source),
@@ -121,7 +121,7 @@ final class ClientMove {
 
     private StepDraft stop() {
         return draft("stop-clients", "Stop all clients of " + name(), stopped())
-                .because("They use lightweight transactions, which each datacenter decides on its own. If one client"
+                .withReason("They use lightweight transactions, which each datacenter decides on its own. If one client"
                         + " used "
                         + target + " while another used " + source
                         + ", two IF NOT EXISTS for the same key could both succeed. The applications are down"
@@ -152,7 +152,7 @@ final class ClientMove {
                         "Finish lightweight transactions that were left half done",
                         finishTransactions(),
                         CutoverPhase.APART)
-                .because("If a client got no answer to a transaction, it may be accepted in " + source
+                .withReason("If a client got no answer to a transaction, it may be accepted in " + source
                         + " and not yet be written. Only the next transaction there would write it, and from here on"
                         + " there is none.")
                 .undoneBy(new DeliverHints(target), "The new nodes deliver the commits that old ones missed.");
@@ -160,7 +160,7 @@ final class ClientMove {
 
     private StepDraft start() {
         return draft("start-clients", "Start all clients on " + target, started(target))
-                .because("No client is left on " + source + ", so from here on only " + target
+                .withReason("No client is left on " + source + ", so from here on only " + target
                         + " decides transactions.")
                 .undoneBy(stopped(), "All clients stop before any of them goes back.");
     }
@@ -178,7 +178,7 @@ final class ClientMove {
 
     private static StepDraft draft(String word, String title, Step step) {
         return StepDraft.of(CutoverPhase.PHASE, word, title, step, CutoverPhase.PEOPLE)
-                .within(CutoverPhase.PEOPLE_AT_MOST);
+                .withTimeLimit(CutoverPhase.PEOPLE_AT_MOST);
     }
 
     private Step ask(String purpose, String question) {

@@ -37,8 +37,8 @@ final class ClientSteps {
                         new CheckEmptyDatacenter(
                                 target, isFirstBatch && move.sourceSettings().requiresLogin(), followsComparison),
                         CutoverPhase.APART)
-                .within(LIMIT)
-                .because(
+                .withTimeLimit(LIMIT)
+                .withReason(
                         "A driver without a local datacenter sends a share of its requests to the new nodes. Once they are replicas, and"
                                 + " until the rebuild has ended, they answer \"not found\" without an error. Convoy keeps watching until "
                                 + target + " is verified.")
@@ -84,8 +84,8 @@ final class ClientSteps {
                         "Check that no client is left on " + step.datacenter(),
                         step,
                         step.apart().plus(CutoverPhase.APART))
-                .within(Collections.max(List.of(LIMIT, StepDraft.limit(step.apart()))))
-                .because(why)
+                .withTimeLimit(Collections.max(List.of(LIMIT, StepDraft.defaultLimit(step.apart()))))
+                .withReason(why)
                 .notUndone("This step changes nothing.");
     }
 }

@@ -57,7 +57,7 @@ final class CutoverPhase {
                         "Give the roles that are limited to " + move.source() + " access to " + target,
                         new ExtendRoles(move.source(), target),
                         pace.schemaChange())
-                .because("The nodes of " + target
+                .withReason("The nodes of " + target
                         + " refuse a role whose ACCESS TO DATACENTERS does not name them. This comes"
                         + " only now, so that these roles cannot read from a datacenter that is still empty.")
                 .undoneBy(
@@ -72,8 +72,8 @@ final class CutoverPhase {
                         "Check the consistency levels that clients use",
                         new CheckConsistency(move.source(), move.hasTransactions()),
                         APART.multipliedBy(2))
-                .within(PEOPLE_AT_MOST)
-                .because("Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by"
+                .withTimeLimit(PEOPLE_AT_MOST)
+                .withReason("Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by"
                         + " the old nodes and a single new one. Once the old nodes have left, a quorum"
                         + " read of the new ones may miss it.")
                 .notUndone("This step changes nothing.");
@@ -87,8 +87,8 @@ final class CutoverPhase {
                         "Wait until " + source + " has delivered its hints",
                         new DeliverHints(source),
                         APART.multipliedBy(4))
-                .within(Duration.ofDays(1))
-                .because("If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the"
+                .withTimeLimit(Duration.ofDays(1))
+                .withReason("If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the"
                         + " old node leaves.")
                 .notUndone("This step changes nothing.");
     }
@@ -106,8 +106,8 @@ final class CutoverPhase {
                                 policy.samples(move),
                                 Optional.of(true)),
                         pace.secondComparison(move))
-                .within(StepDraft.limit(pace.comparison(move)))
-                .because("Moving the clients may have taken days. A new node that was down for longer than hints are"
+                .withTimeLimit(StepDraft.defaultLimit(pace.comparison(move)))
+                .withReason("Moving the clients may have taken days. A new node that was down for longer than hints are"
                         + " kept (three hours) lacks the writes of that time, and the next steps remove the"
                         + " copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node"
                         + " reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have"
@@ -131,9 +131,9 @@ final class CutoverPhase {
                                 + (one ? "receives writes, and its" : "receive writes, and their")
                                 + " nodes leave. Going back would be a new migration."),
                         PEOPLE)
-                .because("Up to here the run can be rolled back. The next step makes the data of " + sources
+                .withReason("Up to here the run can be rolled back. The next step makes the data of " + sources
                         + " stale. Convoy first checks that the plan moves every keyspace that has replicas there.")
                 .notUndone("This is the point of no return.")
-                .within(PEOPLE_AT_MOST);
+                .withTimeLimit(PEOPLE_AT_MOST);
     }
 }

@@ -12,7 +12,7 @@ import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlatformPhases;
-import io.convoy.plan.model.PlatformPhases.Filling;
+import io.convoy.plan.model.PlatformPhases.DatacenterRebuildInput;
 import io.convoy.plan.model.StepDraft;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ final class PlatformNodes implements NodeSteps {
 
     @Override
     public List<StepDraft> prepare() {
-        return platform.prepare();
+        return platform.prepareSteps();
     }
 
     /** Returns the start steps for the first migration only, because all new datacenters start together. */
@@ -76,7 +76,7 @@ final class PlatformNodes implements NodeSteps {
                 .map(this::held)
                 .forEach(steps::add);
         move.newDatacenters().stream().map(PlatformNodes::nobodyYet).forEach(steps::add);
-        steps.addAll(platform.start());
+        steps.addAll(platform.startSteps());
         return steps;
     }
 
@@ -91,25 +91,25 @@ final class PlatformNodes implements NodeSteps {
 
     @Override
     public List<StepDraft> detach() {
-        return platform.detach();
+        return platform.detachSteps();
     }
 
     /** Returns the retirement steps for the last migration only, because all old datacenters are deleted together. */
     @Override
     public List<StepDraft> retire(DatacenterMigration each) {
         DatacenterMigration last = all.moves().get(all.moves().size() - 1);
-        return each.targetName().equals(last.targetName()) ? platform.retire() : List.of();
+        return each.targetName().equals(last.targetName()) ? platform.retireSteps() : List.of();
     }
 
     @Override
     public List<StepDraft> aftercare() {
-        return platform.aftercare();
+        return platform.aftercareSteps();
     }
 
     @Override
     public Optional<List<StepDraft>> fill(DatacenterMigration each) {
-        return platform.filler()
-                .map(filler -> filler.steps(new Filling(
+        return platform.rebuildPlanner()
+                .map(filler -> filler.planRebuild(new DatacenterRebuildInput(
                         each.targetName(), each.source(), sibling(each), replicas(each), pace.rebuild(each))));
     }
 
@@ -121,7 +121,7 @@ final class PlatformNodes implements NodeSteps {
         String first = move.targetName();
         boolean hasAll = keyspaces(each)
                 .map(Keyspace::replication)
-                .allMatch(replication -> replication.in(each.source()) == 0 || replication.in(first) > 0);
+                .allMatch(replication -> replication.replicasIn(each.source()) == 0 || replication.replicasIn(first) > 0);
         return hasAll && !isFirst(each) ? Optional.of(first) : Optional.empty();
     }
 
@@ -130,7 +130,7 @@ final class PlatformNodes implements NodeSteps {
         keyspaces(each).forEach(keyspace -> replicas.put(keyspace.name(), 0));
         each.keyspaces()
                 .forEach(keyspace ->
-                        replicas.put(keyspace.name(), keyspace.spread().in(each.targetName())));
+                        replicas.put(keyspace.name(), keyspace.spread().replicasIn(each.targetName())));
         replicas.keySet().removeIf(name -> OperatorReplication.decides(name, each));
         return replicas;
     }
@@ -146,7 +146,7 @@ final class PlatformNodes implements NodeSteps {
                         "Clear what the operator's own rebuild of " + target + " has noted",
                         new ForgetRebuild(target),
                         pace.schemaChange())
-                .because(
+                .withReason(
                         "k8ssandra-operator fills every datacenter but the first of its cluster by a plain rebuild, from"
                                 + " one that is empty itself. Cassandra would skip the ranges that it has noted as copied.")
                 .notUndone("The nodes and their notes are deleted in a rollback.");
@@ -159,7 +159,7 @@ final class PlatformNodes implements NodeSteps {
                         "Check that no node of " + target + " is in the ring",
                         new LeaveDatacenter(target),
                         SafetyPhase.LOOK)
-                .because("Nodes that an earlier attempt has left in the ring would own ranges without having any data.")
+                .withReason("Nodes that an earlier attempt has left in the ring would own ranges without having any data.")
                 .undoneBy(
                         new LeaveDatacenter(target),
                         "Nodes on Kubernetes are stopped without leaving the ring. They are removed from it here.");
@@ -173,7 +173,7 @@ final class PlatformNodes implements NodeSteps {
                         "Keep " + keyspace.name() + " in the old datacenters only",
                         before,
                         pace.schemaChange())
-                .because(
+                .withReason(
                         "The new operator adds its own datacenter to this keyspace. This step is where a rollback takes"
                                 + " that back, after the nodes were removed from the ring.")
                 .undoneBy(before, "Cassandra changes no replication while stopped nodes are in the ring.");

@@ -49,7 +49,7 @@ final class ProvisionPhase {
                         "Wait until all nodes of " + target + " are in the ring",
                         new JoinDatacenter(target, perRack),
                         pace.nodeJoin().multipliedBy(move.targetNodes().size()))
-                .because("Replication may change only when every node of the new datacenter owns its ranges and agrees"
+                .withReason("Replication may change only when every node of the new datacenter owns its ranges and agrees"
                         + " on the schema. A node that joins later would own ranges that count as copied but"
                         + " are not.");
     }
@@ -72,7 +72,7 @@ final class ProvisionPhase {
                         "Check the new nodes before anything is written to them",
                         new Preflight(move.source(), move.targetName()),
                         SafetyPhase.LOOK)
-                .because(
+                .withReason(
                         "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges"
                                 + " as copied skips them and still reports success.")
                 .notUndone("This step changes nothing.");

@@ -78,7 +78,7 @@ final class ProvisionedNodes implements NodeSteps {
                                 settings.ordered(),
                                 Optional.of(settings.nodeSettings())),
                         expected)
-                .because(
+                .withReason(
                         "The new nodes get the old ones' settings, except for those of one machine, and target.settings on top."
                                 + " auto_bootstrap is off, because the data is copied later, range by range, from replicas that Convoy"
                                 + " chooses. Each node has its own initial_token, so the ring is balanced in any order of starts.")
@@ -102,7 +102,7 @@ final class ProvisionedNodes implements NodeSteps {
                         new RetireNodes(
                                 move.source(), SOFTWARE, settings.sourceVersion(), nodes, ports(settings.sourcePort())),
                         pace.nodeStart())
-                .because("A decommissioned node's process keeps running and must be stopped. If it were ever started"
+                .withReason("A decommissioned node's process keeps running and must be stopped. If it were ever started"
                         + " again with its data, it would come back with outdated rows.")
                 .notUndone(RetirementPhase.GONE);
     }

@@ -49,7 +49,7 @@ final class RebuildPhase {
                         "Repair the materialized views of " + keyspace,
                         new RepairViews(keyspace, List.of(move.source(), move.targetName())),
                         pace.comparison(move).multipliedBy(2))
-                .because("A view and its table are on different nodes and are copied at different times. If a row"
+                .withReason("A view and its table are on different nodes and are copied at different times. If a row"
                         + " changed in between, the new view may still have its old entry. Only a repair"
                         + " removes it.")
                 .notUndone("A repair only adds missing writes and deletions to replicas.");
@@ -62,13 +62,13 @@ final class RebuildPhase {
                         "Block DROP and TRUNCATE of tables",
                         new FreezeSchema(move.allDatacenters()),
                         FREEZE)
-                .because(
+                .withReason(
                         "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the"
                                 + " truncated rows back. Convoy waits for open permits, then every node of every"
                                 + " datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes"
                                 + " also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed.")
                 .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue.")
-                .within(LONGEST_PERMIT);
+                .withTimeLimit(LONGEST_PERMIT);
     }
 
     private StepDraft rebuild() {
@@ -84,7 +84,7 @@ final class RebuildPhase {
                                 pace.rebuiltAtOnce(move),
                                 move.throttle().map(ByteSize::bytes)),
                         pace.rebuild(move))
-                .because("A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
+                .withReason("A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
                         + " rows that only a quorum had. Here each new replica of a range reads from a"
                         + " different replica of the source, so that whatever a quorum of "
                         + move.source() + " had before the copy, a quorum read in "
@@ -98,7 +98,7 @@ final class RebuildPhase {
 
     private StepDraft release() {
         return StepDraft.of("release", "release-schema", "Allow DROP and TRUNCATE again", new ReleaseSchema(), FREEZE)
-                .because("Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both"
+                .withReason("Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both"
                         + " datacenters.")
                 .notUndone("A rollback streams nothing, so it needs no freeze.");
     }
@@ -116,7 +116,7 @@ final class RebuildPhase {
                                 policy.samples(move),
                                 Optional.empty()),
                         pace.comparison(move))
-                .because("A successful rebuild does not prove that the data is complete: it reads one replica of each"
+                .withReason("A successful rebuild does not prove that the data is complete: it reads one replica of each"
                         + " range, and reports success even when it streamed nothing. system_distributed and"
                         + " system_traces are left out, because every repair writes to them. "
                         + pace.comparisonReckoned(move))
@@ -124,7 +124,7 @@ final class RebuildPhase {
                         ClientSteps.noClientsOn(target, move),
                         "This check has nothing to undo. But from here on a rollback removes replicas from " + target
                                 + ", so it first checks that no client is left there.")
-                .within(ClientSteps.limitWithQuietTime(StepDraft.limit(pace.comparison(move)), move));
+                .withTimeLimit(ClientSteps.limitWithQuietTime(StepDraft.defaultLimit(pace.comparison(move)), move));
     }
 
     /**

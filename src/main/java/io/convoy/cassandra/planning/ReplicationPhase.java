@@ -61,21 +61,21 @@ final class ReplicationPhase {
                 new SetReplication(name, keyspace.spread()),
                 pace.schemaChange());
         if (OperatorReplication.decides(name, move)) {
-            return draft.because(
+            return draft.withReason(
                             "k8ssandra-operator may have done so already; the repair that follows is left to Convoy.")
                     .notUndone(
                             "As long as the new cluster is there, its operator would put it back. The rollback changes"
                                     + " it when the new nodes are gone.");
         }
         if (keyspace.isSystemAuth()) {
-            return draft.because("This comes first, so that users and Convoy can log in to the new nodes.")
+            return draft.withReason("This comes first, so that users and Convoy can log in to the new nodes.")
                     .undoneBy(
                             new SetReplication(name, withOneReplica(keyspace.settled())),
                             "One replica must stay in " + target
                                     + " while its nodes are active (Cassandra refuses to remove it); it is removed"
                                     + " when the nodes have left.");
         }
-        return draft.because(whyReplicated(keyspace))
+        return draft.withReason(whyReplicated(keyspace))
                 .undoneBy(
                         new SetReplication(name, keyspace.settled()),
                         "Back to " + keyspace.settled() + "; the copies on the new nodes are deleted with them.");
@@ -85,7 +85,7 @@ final class ReplicationPhase {
     private Replication withOneReplica(Replication settled) {
         Replication replication = settled;
         for (String datacenter : move.newDatacenters()) {
-            replication = replication.with(datacenter, 1);
+            replication = replication.withReplicas(datacenter, 1);
         }
         return replication;
     }
@@ -114,7 +114,7 @@ final class ReplicationPhase {
                                         .distinct()
                                         .toList()),
                         pace.smallRepair())
-                .because("Until then the new nodes know no roles and refuse every login.")
+                .withReason("Until then the new nodes know no roles and refuse every login.")
                 .notUndone("A repair only adds missing data to replicas.");
     }
 }

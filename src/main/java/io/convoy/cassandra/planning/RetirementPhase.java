@@ -48,16 +48,16 @@ final class RetirementPhase {
     }
 
     private StepDraft shrink(KeyspaceMove auth) {
-        Replication one = auth.spread().with(move.source(), 1);
+        Replication one = auth.spread().withReplicas(move.source(), 1);
         return replication("shrink-", "Leave one replica of system_auth in " + move.source(), auth, one)
-                .because("Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
+                .withReason("Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
                         + " decommission nodes below its replication factor; one replica satisfies both.");
     }
 
     private StepDraft withdraw(KeyspaceMove keyspace) {
         String title = "Remove " + move.source() + " from the replication of " + keyspace.name();
         return replication("withdraw-", title, keyspace, keyspace.moved())
-                .because("A node that is still a replica must stream its data away before it leaves, to nodes that"
+                .withReason("A node that is still a replica must stream its data away before it leaves, to nodes that"
                         + " leave next. Without replicas each node leaves within seconds."
                         + (move.comparedKeyspaces().contains(keyspace.name())
                                 ? " Convoy first checks that no hint is left and that the last comparison still holds."
@@ -70,7 +70,7 @@ final class RetirementPhase {
                         "Remove " + move.source() + " from the replication of system_auth",
                         auth,
                         auth.moved())
-                .because("Cassandra allows this now that no node of " + move.source() + " is active. Without this step"
+                .withReason("Cassandra allows this now that no node of " + move.source() + " is active. Without this step"
                         + " the role 'cassandra' could not log in, because its login reads at QUORUM over both"
                         + " datacenters.");
     }
@@ -110,7 +110,7 @@ final class RetirementPhase {
                         "Decommission " + address,
                         new DecommissionNode(address, move.source(), last),
                         pace.nodeLeave())
-                .because(why)
+                .withReason(why)
                 .notUndone(GONE);
     }
 }

@@ -76,8 +76,8 @@ final class SafetyPhase {
 
     private StepDraft pauseRepairs() {
         return StepDraft.of(PREFLIGHT, "pause-repairs", "Pause Reaper", new PauseRepairs(), LOOK)
-                .within(Duration.ofDays(1))
-                .because("A repair keeps a node from rebuilding and slows the copies down, and one of a keyspace whose"
+                .withTimeLimit(Duration.ofDays(1))
+                .withReason("A repair keeps a node from rebuilding and slows the copies down, and one of a keyspace whose"
                         + " replicas are being copied sends the same data twice.")
                 .undoneBy(new ResumeRepairs(move.source()), "Reaper repairs " + move.source() + " as before.");
     }
@@ -89,7 +89,7 @@ final class SafetyPhase {
                         "Check for blockers",
                         new Preflight(move.source(), move.targetName()),
                         LOOK)
-                .because("Since the review a node may have gone down, a repair may have started or schema versions may"
+                .withReason("Since the review a node may have gone down, a repair may have started or schema versions may"
                         + " differ. Each of these would break a later step at a worse time.")
                 .notUndone("This step changes nothing.");
     }
@@ -102,7 +102,7 @@ final class SafetyPhase {
                         "Create the superuser " + role,
                         new EnsureSuperuser(role, policy.password()),
                         policy.pace().schemaChange())
-                .because("The role 'cassandra' logs in with a read at QUORUM over all datacenters, so it is locked out"
+                .withReason("The role 'cassandra' logs in with a read at QUORUM over all datacenters, so it is locked out"
                         + " as soon as one of them is gone. Any other superuser logs in at LOCAL_ONE or"
                         + " LOCAL_QUORUM.");
         return roleIsThere(role)
@@ -121,7 +121,7 @@ final class SafetyPhase {
                         "Set the replicas of " + keyspace.name() + " per datacenter",
                         new SetReplication(keyspace.name(), keyspace.settled()),
                         policy.pace().schemaChange())
-                .because(whySettled(keyspace));
+                .withReason(whySettled(keyspace));
         if (keyspace.placementKept()) {
             return draft.undoneBy(
                     new SetReplication(keyspace.name(), keyspace.found()),
@@ -163,7 +163,7 @@ final class SafetyPhase {
                                         .map(KeyspaceMove::name)
                                         .toList()),
                         policy.pace().fileCheck(each))
-                .because("The nodes copy whole files without looking into them (stream_entire_sstables), so that what a"
+                .withReason("The nodes copy whole files without looking into them (stream_entire_sstables), so that what a"
                         + " disk has damaged would be damaged in " + each.targetName()
                         + " as well (CASSANDRA-21694). To go without this check, switch that off in their"
                         + " cassandra.yaml, restart them one by one, and plan again.")
@@ -188,7 +188,7 @@ final class SafetyPhase {
                         "Repair " + keyspace.name() + " on its present replicas",
                         new RepairKeyspace(keyspace.name(), move.presentDatacenters()),
                         repairDuration(keyspace))
-                .because(
+                .withReason(
                         "The next step may keep only one of a row's replicas. A write that this replica missed would be on no replica afterwards, and no later repair would find it.")
                 .notUndone("A repair only adds missing data to replicas.");
     }
@@ -200,7 +200,7 @@ final class SafetyPhase {
                         "Repair " + keyspace.name() + " on its new replicas",
                         new RepairKeyspace(keyspace.name(), move.presentDatacenters()),
                         repairDuration(keyspace))
-                .because(
+                .withReason(
                         OperatorReplication.decides(keyspace.name(), move)
                                 ? "Until then its new replicas are empty, and logins may fail."
                                 : "Because of this cluster's racks, NetworkTopologyStrategy chooses other nodes than"

@@ -30,7 +30,7 @@ final class SettingsSteps {
                                 "verify-login-",
                                 "Check that the nodes of " + target + " ask for a login",
                                 true)
-                        .because(
+                        .withReason(
                                 "A node without authentication lets any client read all tables through it, and it must not"
                                         + " receive the password hashes in system_auth. Secured nodes admit no login yet; their other"
                                         + " settings are compared when they have the roles.")
@@ -42,7 +42,7 @@ final class SettingsSteps {
                         "Check that the nodes of " + target + " own balanced shares",
                         new CheckOwnership(target, new TargetSettings(move).replicas()),
                         SafetyPhase.LOOK)
-                .because("A node's tokens cannot be changed once it has data. With few random tokens, the fullest node"
+                .withReason("A node's tokens cannot be changed once it has data. With few random tokens, the fullest node"
                         + " stores a multiple of the average.")
                 .notUndone(READ_ONLY);
         return List.of(settings, ownership);
@@ -63,7 +63,7 @@ final class SettingsSteps {
                         "verify-settings-",
                         "Compare the settings of " + move.targetName() + " with " + move.source(),
                         false)
-                .because("An order is only a request. A node with another authorizer, encryption, size limit or feature"
+                .withReason("An order is only a request. A node with another authorizer, encryption, size limit or feature"
                         + " switch would open access, refuse requests or lose writes, so it must not get data.")
                 .notUndone(READ_ONLY);
     }
@@ -87,7 +87,7 @@ final class SettingsSteps {
                         "Check the seeds and auto_bootstrap of all nodes",
                         new CheckSeeds(),
                         SafetyPhase.LOOK)
-                .because(
+                .withReason(
                         "If no seed is left in the ring, no node starts after a stop of all nodes. A node that is added later"
                                 + " from a template with auto_bootstrap: false joins empty and serves reads.")
                 .notUndone("This step only has the nodes read their seeds again.");

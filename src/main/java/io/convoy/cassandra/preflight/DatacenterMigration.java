@@ -220,7 +220,7 @@ public record DatacenterMigration(
                 .flatMap(topology -> topology.keyspaces().stream())
                 .filter(keyspace -> only.isEmpty() || only.get().contains(keyspace.name()))
                 .map(keyspace -> KeyspaceMove.of(keyspace, this))
-                .filter(keyspace -> keyspace.settled().in(source) > 0)
+                .filter(keyspace -> keyspace.settled().replicasIn(source) > 0)
                 .sorted(KeyspaceMove.ORDER)
                 .toList();
     }

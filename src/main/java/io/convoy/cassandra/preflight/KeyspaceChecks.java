@@ -82,11 +82,11 @@ final class KeyspaceChecks {
 
     private static Stream<Finding> alreadyThere(DatacenterMigration move, Topology topology) {
         return topology.keyspaces().stream()
-                .filter(keyspace -> keyspace.replication().in(move.targetName()) > 0)
+                .filter(keyspace -> keyspace.replication().replicasIn(move.targetName()) > 0)
                 .filter(keyspace -> !OperatorReplication.decides(keyspace.name(), move))
                 .map(keyspace -> PreflightCheck.blocker(
                         subject(keyspace.name()),
-                        "It already has " + keyspace.replication().in(move.targetName()) + " replicas in "
+                        "It already has " + keyspace.replication().replicasIn(move.targetName()) + " replicas in "
                                 + move.targetName() + ".",
                         "Roll back the run that created them. If no run did, remove " + move.targetName()
                                 + " from its replication, unless its nodes hold the data."));
@@ -102,13 +102,13 @@ final class KeyspaceChecks {
                 .filter(keyspace -> !OperatorReplication.decides(keyspace.name(), move))
                 .flatMap(keyspace -> keyspace.replication().factors().keySet().stream()
                         .filter(datacenter -> !move.allDatacenters().contains(datacenter))
-                        .filter(datacenter -> keyspace.replication().in(move.source()) > 0)
+                        .filter(datacenter -> keyspace.replication().replicasIn(move.source()) > 0)
                         .map(datacenter -> PreflightCheck.blocker(
                                 subject(keyspace.name()),
                                 "Its replication names " + datacenter
                                         + ", which has no nodes. Cassandra refuses every change that keeps this name.",
                                 "Run ALTER KEYSPACE " + Cql.name(keyspace.name()) + " WITH replication = "
-                                        + Cql.map(keyspace.replication().without(datacenter)) + ", then plan again.")));
+                                        + Cql.map(keyspace.replication().withoutDatacenter(datacenter)) + ", then plan again.")));
     }
 
     private static Stream<Finding> simpleStrategy(DatacenterMigration move, Topology topology) {
@@ -137,12 +137,12 @@ final class KeyspaceChecks {
     private static Stream<Finding> fewerNodesThanReplicas(DatacenterMigration move, Topology topology) {
         String target = move.targetName();
         return move.keyspaces().stream()
-                .filter(keyspace -> keyspace.spread().in(target) < keyspace.wanted(move))
+                .filter(keyspace -> keyspace.spread().replicasIn(target) < keyspace.wanted(move))
                 .map(keyspace -> PreflightCheck.warning(
                         subject(keyspace.name()),
                         "It should have " + keyspace.wanted(move) + " replicas, and " + target
                                 + " has " + move.target().nodeCount() + " nodes: it gets "
-                                + keyspace.spread().in(target) + ".",
+                                + keyspace.spread().replicasIn(target) + ".",
                         "Add nodes to " + target
                                 + " in the inventory, or accept fewer replicas by approving the plan."));
     }
@@ -162,7 +162,7 @@ final class KeyspaceChecks {
     private static Stream<Finding> singleReplicaOfRoles(DatacenterMigration move, Topology topology) {
         return move.keyspaces().stream()
                 .filter(KeyspaceMove::isSystemAuth)
-                .filter(keyspace -> keyspace.settled().in(move.source()) == 1
+                .filter(keyspace -> keyspace.settled().replicasIn(move.source()) == 1
                         && move.members(move.source()).size() > 1)
                 .map(keyspace -> PreflightCheck.warning(
                         subject(keyspace.name()),
@@ -212,8 +212,8 @@ final class KeyspaceChecks {
     private static Stream<Finding> elsewhere(DatacenterMigration move, Topology topology) {
         return topology.keyspaces().stream()
                 .filter(keyspace -> keyspace.replication().isPerDatacenter())
-                .filter(keyspace -> keyspace.replication().in(move.source()) == 0)
-                .filter(keyspace -> keyspace.replication().in(move.targetName()) == 0)
+                .filter(keyspace -> keyspace.replication().replicasIn(move.source()) == 0)
+                .filter(keyspace -> keyspace.replication().replicasIn(move.targetName()) == 0)
                 .map(keyspace -> PreflightCheck.note(
                         subject(keyspace.name()),
                         "It has no replica in " + move.source() + ", so it gets none in " + move.targetName() + ".",

@@ -41,7 +41,7 @@ public record KeyspaceMove(
         boolean atOnce = operators.isPresent() || keyspace.name().equals(SYSTEM_AUTH);
         Replication spread = settled;
         for (DatacenterMigration each : atOnce ? move.together() : List.of(move)) {
-            spread = spread.with(
+            spread = spread.withReplicas(
                     each.targetName(),
                     operators.isPresent()
                             ? OperatorReplication.replicas(each)
@@ -61,7 +61,7 @@ public record KeyspaceMove(
      * datacenter may already have been removed.
      */
     private static int replicas(String name, Replication settled, DatacenterMigration move) {
-        int there = settled.in(move.targetName());
+        int there = settled.replicasIn(move.targetName());
         return there > 0
                 ? there
                 : Math.min(wanted(name, settled, move), move.target().nodeCount());
@@ -71,9 +71,9 @@ public record KeyspaceMove(
      * Returns the replication factor that the inventory requests for the new datacenter, or else the source's factor.
      */
     private static int wanted(String name, Replication settled, DatacenterMigration move) {
-        return settled.in(move.source()) == 0
+        return settled.replicasIn(move.source()) == 0
                 ? 0
-                : move.wish(name).flatMap(KeyspaceOptions::replicas).orElse(settled.in(move.source()));
+                : move.wish(name).flatMap(KeyspaceOptions::replicas).orElse(settled.replicasIn(move.source()));
     }
 
     int wanted(DatacenterMigration move) {
@@ -102,7 +102,7 @@ public record KeyspaceMove(
 
     /** Returns the replication after the source datacenter has been removed. */
     public Replication moved() {
-        return spread.without(source);
+        return spread.withoutDatacenter(source);
     }
 
     private static Replication settled(Keyspace keyspace, DatacenterMigration move) {
@@ -114,7 +114,7 @@ public record KeyspaceMove(
             return found;
         }
         // Cassandra refuses any change of system_auth that leaves out a datacenter with active nodes.
-        Map<String, Integer> factors = everywhere(found.in(move.source()), move);
+        Map<String, Integer> factors = everywhere(found.replicasIn(move.source()), move);
         factors.putAll(found.factors());
         return Replication.perDatacenter(factors);
     }

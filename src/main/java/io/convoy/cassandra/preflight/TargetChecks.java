@@ -68,7 +68,7 @@ final class TargetChecks {
     private static Stream<Finding> fewerRacks(DatacenterMigration move, Topology topology) {
         long before = racks(move.sourceNodes());
         long after = racks(move.targetNodes());
-        return move.keyspaces().stream().mapToInt(keyspace -> keyspace.spread().in(move.targetName())).max().stream()
+        return move.keyspaces().stream().mapToInt(keyspace -> keyspace.spread().replicasIn(move.targetName())).max().stream()
                 .filter(replicas -> after < replicas && after < before)
                 .mapToObj(replicas -> PreflightCheck.warning(
                         "datacenter " + move.targetName(),

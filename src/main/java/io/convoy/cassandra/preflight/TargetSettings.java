@@ -142,7 +142,7 @@ public final class TargetSettings {
     public int replicas() {
         return move.keyspaces().stream()
                 .filter(keyspace -> !keyspace.isSystem())
-                .mapToInt(keyspace -> keyspace.spread().in(move.targetName()))
+                .mapToInt(keyspace -> keyspace.spread().replicasIn(move.targetName()))
                 .filter(replicas -> replicas > 0)
                 .max()
                 .orElse(Math.min(3, move.target().nodeCount()));

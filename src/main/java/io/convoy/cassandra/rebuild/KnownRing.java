@@ -91,7 +91,7 @@ final class KnownRing {
         }
         expectMembers(ranges, sides);
         UsualReads reads = new UsualReads(
-                new ReplicaRing(replication.in(step.source()), replication.in(step.datacenter()), owned(ranges, sides)),
+                new ReplicaRing(replication.replicasIn(step.source()), replication.replicasIn(step.datacenter()), owned(ranges, sides)),
                 sides);
         usual.put(replication, new Made(ranges, reads));
         return reads;

@@ -102,7 +102,7 @@ record RebuildSnapshot(
 
     private static Stream<String> missing(String keyspace, Replication replication, RebuildDatacenter step) {
         return Stream.of(step.source(), step.datacenter())
-                .filter(datacenter -> replication.in(datacenter) == 0)
+                .filter(datacenter -> replication.replicasIn(datacenter) == 0)
                 .map(datacenter -> "keyspace " + keyspace + " has no replica in " + datacenter + " (" + replication
                         + "): Cassandra would stream nothing and report success");
     }

@@ -33,7 +33,7 @@ public final class DatacenterUse {
     public static List<String> listNeeding(Map<String, Replication> keyspaces, String datacenter, boolean isOperated) {
         return keyspaces.entrySet().stream()
                 .filter(keyspace -> !goesLast(keyspace.getKey(), keyspace.getValue(), isOperated))
-                .filter(keyspace -> keyspace.getValue().in(datacenter) > 0)
+                .filter(keyspace -> keyspace.getValue().replicasIn(datacenter) > 0)
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

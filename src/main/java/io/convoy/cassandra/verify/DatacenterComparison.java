@@ -116,7 +116,7 @@ final class DatacenterComparison {
     static List<String> ofOneSide(Keyspace keyspace, List<String> datacenters) {
         return datacenters.stream()
                 .filter(datacenter -> keyspace.replication().isPerDatacenter()
-                        && keyspace.replication().in(datacenter) == 0)
+                        && keyspace.replication().replicasIn(datacenter) == 0)
                 .map(datacenter -> keyspace.name() + ": it has no replicas in " + datacenter)
                 .toList();
     }

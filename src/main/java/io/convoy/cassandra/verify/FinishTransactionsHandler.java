@@ -94,7 +94,7 @@ public final class FinishTransactionsHandler
             FinishTransactions step, ClusterLook look, Keyspace keyspace, @Nullable KeyspaceRepair known) {
         List<String> datacenters = step.datacenters().stream()
                 .filter(datacenter -> !keyspace.replication().isPerDatacenter()
-                        || keyspace.replication().in(datacenter) > 0)
+                        || keyspace.replication().replicasIn(datacenter) > 0)
                 .toList();
         return look.ledger(keyspace, datacenters, look.nodes(datacenters), Optional.ofNullable(known));
     }

@@ -56,7 +56,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         }
         List<String> datacenters = step.datacenters().stream()
                 .filter(datacenter -> !keyspace.get().replication().isPerDatacenter()
-                        || keyspace.get().replication().in(datacenter) > 0)
+                        || keyspace.get().replication().replicasIn(datacenter) > 0)
                 .toList();
         RepairLedger ledger = look.ledger(keyspace.get(), datacenters, look.nodes(datacenters), memory.known());
         boolean isMarked =

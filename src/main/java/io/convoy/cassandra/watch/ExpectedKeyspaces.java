@@ -71,7 +71,7 @@ final class ExpectedKeyspaces {
     private static Set<Replication> stages(Replication whole, List<String> coming) {
         Set<Replication> stages = new LinkedHashSet<>(Set.of(whole));
         if (!coming.containsAll(whole.factors().keySet())) {
-            coming.forEach(datacenter -> List.copyOf(stages).forEach(stage -> stages.add(stage.without(datacenter))));
+            coming.forEach(datacenter -> List.copyOf(stages).forEach(stage -> stages.add(stage.withoutDatacenter(datacenter))));
         }
         return stages;
     }

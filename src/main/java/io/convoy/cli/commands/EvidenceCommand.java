@@ -77,7 +77,7 @@ final class EvidenceCommand implements Callable<Integer> {
                 .filter(decision -> decision.what().matches("(?s)step\\.(overridden|waived) .*"))
                 .forEach(decision -> lines.add(describeDecision(decision)));
         evidence.left().forEach(leftover -> lines.add("Left: " + leftover.text()));
-        for (Evidence.Proof step : evidence.steps()) {
+        for (Evidence.StepEvidence step : evidence.steps()) {
             if (step.check() && step.status().equals("DONE")) {
                 lines.add("");
                 lines.add(step.title() + " (" + step.at().map(Times::minute).orElse("") + ")");
@@ -88,7 +88,7 @@ final class EvidenceCommand implements Callable<Integer> {
         return lines;
     }
 
-    private static String describeDecision(Evidence.Word decision) {
+    private static String describeDecision(Evidence.OperatorDecision decision) {
         return decision.by() + ": " + decision.what() + " (" + decision.comment() + ")";
     }
 

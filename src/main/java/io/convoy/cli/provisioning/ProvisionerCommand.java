@@ -89,7 +89,7 @@ public final class ProvisionerCommand {
                     });
             boolean passed = lifecycle
                     ? check.checkLifecycle(DurationText.parse(wait), Clock.systemUTC(), () -> Patience.pause(POLL))
-                    : check.checkLook();
+                    : check.checkReadOnlyCall();
             out.println("Provisioner " + name + (passed ? " passed" : " failed")
                     + (passed && !lifecycle ? "; --lifecycle also tests provide, stop and retire" : ""));
             out.flush();

@@ -123,7 +123,7 @@ public class RunLedger {
                 "step", planned.id().value(),
                 "direction", attempt.direction().name(),
                 "attempt", attempt.number(),
-                "interruptible", planned.apply().interruptible(),
+                "interruptible", planned.apply().canBeInterrupted(),
                 "passesReturn", ahead.passesReturn(),
                 "expected", planned.expected().toSeconds(),
                 "longest", ahead.longest().toSeconds());

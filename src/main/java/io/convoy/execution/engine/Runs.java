@@ -110,7 +110,7 @@ public class Runs {
         return run.state() instanceof Active at
                 && plans.ifReadable(run)
                         .flatMap(plan -> at.direction().selectStep(plan.steps().get(at.step())))
-                        .filter(Step::asksPerson)
+                        .filter(Step::waitsForOperator)
                         .isPresent();
     }
 
@@ -237,7 +237,7 @@ public class Runs {
         Run run = existing(id);
         refuseIfFinal(run, "confirmed");
         Direction direction = run.state().currentDirection();
-        Optional<Step> asking = direction.selectStep(stepOf(run, step)).filter(Step::takesAnswer);
+        Optional<Step> asking = direction.selectStep(stepOf(run, step)).filter(Step::acceptsConfirmation);
         // A deletion cannot be confirmed in advance, only while the step asks for it.
         boolean awaitsConfirmation = findRequest(run, step, direction)
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)

@@ -12,9 +12,9 @@ import io.convoy.kafka.partitions.MovePartitionsHandler;
 import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
-import io.convoy.provision.Membership;
+import io.convoy.provision.NodeMembershipCheck;
 import io.convoy.provision.NodeOrder;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collections;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * checked, because all its data was consumed or copied before.
  */
 @Singleton
-public final class BrokerMembership implements Membership {
+public final class BrokerMembership implements NodeMembershipCheck {
 
     private static final Duration LOOK_LATER = Duration.ofSeconds(10);
     private static final Duration REST_PER_BROKER = Duration.ofMillis(125);
@@ -45,7 +45,7 @@ public final class BrokerMembership implements Membership {
     private final LateVotes votes;
     private final EmptyBrokers empty;
 
-    public BrokerMembership(KafkaConnections links, MovePartitionsHandler mover, Provisioners provisioners) {
+    public BrokerMembership(KafkaConnections links, MovePartitionsHandler mover, ProvisionerSelector provisioners) {
         this.links = links;
         this.mover = mover;
         this.late = new LateReplicas(mover);

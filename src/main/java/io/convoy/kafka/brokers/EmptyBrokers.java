@@ -6,7 +6,7 @@ import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Set;
  * checked again before its disk is deleted. KRaft assigns replicas even to a stopped broker, until the broker is
  * unregistered.
  */
-record EmptyBrokers(Provisioners provisioners) {
+record EmptyBrokers(ProvisionerSelector provisioners) {
 
     private static final Duration SOON = Duration.ofMillis(500);
     private static final Duration LATER = Duration.ofSeconds(2);
@@ -33,7 +33,7 @@ record EmptyBrokers(Provisioners provisioners) {
         List<String> details = new ArrayList<>();
         List<String> instructions = new ArrayList<>();
         for (NodeOrder broker : up) {
-            ProvisionState state = provisioners.of(cluster).stop(broker);
+            ProvisionState state = provisioners.provisionerFor(cluster).stop(broker);
             if (state instanceof ProvisionState.Failed failed) {
                 return Optional.of(Outcome.retry(broker.node() + ": " + failed.reason()));
             }

@@ -9,7 +9,7 @@ import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * {@code controller.quorum.auto.join.enable} is set. Also, a combined broker that has given up the leadership no longer
  * finds a controller, so that requests through it hang.
  */
-record LateVotes(Provisioners provisioners) {
+record LateVotes(ProvisionerSelector provisioners) {
 
     private static final Duration SOON = Duration.ofMillis(500);
     private static final Duration LATER = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ record LateVotes(Provisioners provisioners) {
     Optional<Outcome> of(Collection<Integer> asked, LiveCluster live, RetireNodes step, StepContext context) {
         return live.quorum().flatMap(quorum -> quorum.nextToGo(asked::contains)
                 .map(voter ->
-                        dismiss(voter, quorum, live, order(voter, step, context), provisioners.of(context.cluster()))));
+                        dismiss(voter, quorum, live, order(voter, step, context), provisioners.provisionerFor(context.cluster()))));
     }
 
     private static Optional<NodeOrder> order(Learner voter, RetireNodes step, StepContext context) {

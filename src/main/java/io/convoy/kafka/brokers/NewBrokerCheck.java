@@ -58,21 +58,21 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
         for (PlannedBroker broker : brokers) {
             comparison.compare(broker, fresh.getOrDefault(new BrokerId(broker.id()), BrokerFile.UNSEEN));
             if (source.running().effective().isEmpty()) {
-                result.notChecked(
+                result.recordNotChecked(
                         broker.node(), "settings that the plan does not name, because the source reports none");
             }
         }
         MovingNodes.of(cluster)
                 .targetControllers()
-                .forEach(controller -> result.notChecked(
+                .forEach(controller -> result.recordNotChecked(
                         controller.name(), "all settings, because Convoy does not connect to dedicated controllers"));
         Provisioning.of(cluster).serverSettings().forEach((key, value) -> {
             if (value.equals(planned.get(key))) {
-                result.deliberate(key, value);
+                result.recordDeliberateChange(key, value);
             }
         });
         if (result.hasCriticalDifferences()) {
-            return result.outcome();
+            return result.toOutcome();
         }
         List<String> evidence = new ArrayList<>(result.evidence());
         evidence.add(

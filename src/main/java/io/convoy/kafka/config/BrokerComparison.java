@@ -44,12 +44,12 @@ public final class BrokerComparison {
     public void compare(PlannedBroker broker, BrokerFile actual) {
         String node = broker.node();
         if (actual.running().effective().isEmpty()) {
-            result.compare(node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
+            result.compareSetting(node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
             return;
         }
         // Kafka treats an empty string as a rack name, and then refuses to create topics while other brokers have no
         // rack.
-        result.compare(
+        result.compareSetting(
                 node,
                 "broker.rack",
                 broker.rack(),
@@ -82,18 +82,18 @@ public final class BrokerComparison {
             return;
         }
         if (actual.isEmpty() && SettingKeys.isRemovedInKafka4(key)) {
-            result.notChecked(node, key + ", which its Kafka version does not have");
+            result.recordNotChecked(node, key + ", which its Kafka version does not have");
             return;
         }
         Optional<String> shown = wanted.map(Value::shown);
-        if (wanted.get().shown().contains(NodeOrder.ADDRESS)
-                || wanted.get().shown().contains(NodeOrder.NAME)) {
-            result.notChecked(node, key + ", which differs from node to node");
+        if (wanted.get().shown().contains(NodeOrder.ADDRESS_PLACEHOLDER)
+                || wanted.get().shown().contains(NodeOrder.NAME_PLACEHOLDER)) {
+            result.recordNotChecked(node, key + ", which differs from node to node");
         } else if (wanted.map(Value::normal).equals(actual.map(Value::normal))) {
-            result.compare(node, key, shown, shown, false);
+            result.compareSetting(node, key, shown, shown, false);
         } else {
             boolean isCritical = SettingKeys.isCritical(key) && !isHigherLimit(key, wanted.get(), actual);
-            result.compare(node, key, shown, actual.map(Value::shown), isCritical);
+            result.compareSetting(node, key, shown, actual.map(Value::shown), isCritical);
         }
     }
 
@@ -114,13 +114,13 @@ public final class BrokerComparison {
                 : source.secrets().contains(key) || source.settings().containsKey(key);
         boolean isSet = actual.secrets().contains(key) || actual.settings().containsKey(key);
         if (isWanted && isSet) {
-            result.notChecked(node, "the value of " + key + ", which Kafka does not reveal");
+            result.recordNotChecked(node, "the value of " + key + ", which Kafka does not reveal");
         } else if (isWanted != isSet) {
             boolean isCritical = SettingKeys.AUTHORIZER_KEYS.contains(key)
                     ? expectedFile.find(SettingKeys.AUTHORIZER).isPresent()
                     : SettingKeys.isCritical(key);
             // The suffix shows that no value is compared, which allows the keys of secrets to be reported too.
-            result.compare(node, key + " (value hidden)", presence(isWanted), presence(isSet), isCritical);
+            result.compareSetting(node, key + " (value hidden)", presence(isWanted), presence(isSet), isCritical);
         }
     }
 
@@ -138,7 +138,7 @@ public final class BrokerComparison {
         Set<String> names = new TreeSet<>(wanted.keySet());
         names.addAll(offered.keySet());
         for (String name : names) {
-            result.compare(
+            result.compareSetting(
                     node,
                     "listener " + name,
                     Optional.ofNullable(wanted.get(name)),
@@ -147,7 +147,7 @@ public final class BrokerComparison {
             if (wanted.containsKey(name) && offered.containsKey(name)) {
                 Optional<String> port = advertisedPort(expectedFile, name);
                 Optional<String> found = advertisedPort(actual, name);
-                result.compare(node, "advertised port of " + name, port, found, port.isPresent() && found.isEmpty());
+                result.compareSetting(node, "advertised port of " + name, port, found, port.isPresent() && found.isEmpty());
             }
         }
     }
@@ -164,7 +164,7 @@ public final class BrokerComparison {
         Optional<String> directory = actual.find("log.dirs").or(() -> actual.find("log.dir"));
         if (directory.orElse(DEFAULT_LOG_DIRECTORY).equals(DEFAULT_LOG_DIRECTORY)
                 && !planned.containsValue(DEFAULT_LOG_DIRECTORY)) {
-            result.compare(
+            result.compareSetting(
                     node, "log.dirs", Optional.of("a permanent directory"), Optional.of(DEFAULT_LOG_DIRECTORY), true);
         }
     }

@@ -139,9 +139,9 @@ public record BrokerTemplate(
         }
         if (role != Role.BROKER) {
             for (Listener listener : quorumListeners) {
-                Listener own = named(boundListeners(), listener).orElse(listener.withHost(NodeOrder.ADDRESS));
-                bound.add(own.isWildcard() ? listener.withHost(own.host()) : listener.withHost(NodeOrder.ADDRESS));
-                advertised.add(listener.withHost(NodeOrder.ADDRESS));
+                Listener own = named(boundListeners(), listener).orElse(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
+                bound.add(own.isWildcard() ? listener.withHost(own.host()) : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
+                advertised.add(listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER));
             }
         }
         settings.put(BrokerFile.LISTENERS, Listener.join(bound));
@@ -156,14 +156,14 @@ public record BrokerTemplate(
 
     private List<Listener> boundListeners() {
         return chosenListeners(BrokerFile.LISTENERS).orElseGet(() -> source.bound().stream()
-                .map(listener -> listener.isWildcard() ? listener : listener.withHost(NodeOrder.ADDRESS))
+                .map(listener -> listener.isWildcard() ? listener : listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER))
                 .toList());
     }
 
     private List<Listener> advertisedListeners() {
         return chosenListeners(BrokerFile.ADVERTISED_LISTENERS)
                 .orElseGet(() -> chosenListeners(BrokerFile.LISTENERS).orElseGet(source::advertised).stream()
-                        .map(listener -> listener.withHost(NodeOrder.ADDRESS))
+                        .map(listener -> listener.withHost(NodeOrder.ADDRESS_PLACEHOLDER))
                         .toList());
     }
 

@@ -56,7 +56,7 @@ public final class InheritedSettings {
         settings.entrySet()
                 .removeIf(setting -> !SettingKeys.isAboutData(setting.getKey())
                         || setting.getValue().isEmpty());
-        settings.put(BrokerFile.LISTENERS, new Listener(BrokerFile.PLAINTEXT, NodeOrder.ADDRESS, port).toString());
+        settings.put(BrokerFile.LISTENERS, new Listener(BrokerFile.PLAINTEXT, NodeOrder.ADDRESS_PLACEHOLDER, port).toString());
         return new BrokerFile(settings, Set.of());
     }
 

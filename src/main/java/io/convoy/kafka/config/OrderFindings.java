@@ -101,18 +101,18 @@ public final class OrderFindings {
         if (!Listener.isValidList(value)) {
             block(
                     key + " is '" + value + "', which is not a list of NAME://host:port.",
-                    "Write for example PLAINTEXT://" + NodeOrder.ADDRESS + ":9092.");
+                    "Write for example PLAINTEXT://" + NodeOrder.ADDRESS_PLACEHOLDER + ":9092.");
             return;
         }
         boolean isBound = key.equals(BrokerFile.LISTENERS);
         for (Listener listener : Listener.parseAll(value)) {
-            boolean isPerNode = listener.host().contains(NodeOrder.ADDRESS)
-                    || listener.host().contains(NodeOrder.NAME);
+            boolean isPerNode = listener.host().contains(NodeOrder.ADDRESS_PLACEHOLDER)
+                    || listener.host().contains(NodeOrder.NAME_PLACEHOLDER);
             boolean isAllowed = listener.isWildcard() ? isBound : nodes.target().size() == 1;
             if (!isPerNode && !isAllowed) {
                 block(
                         key + " gives every new broker the same host: " + listener + ".",
-                        "Use " + NodeOrder.ADDRESS + " or " + NodeOrder.NAME + " in the host.");
+                        "Use " + NodeOrder.ADDRESS_PLACEHOLDER + " or " + NodeOrder.NAME_PLACEHOLDER + " in the host.");
             }
         }
     }
@@ -216,7 +216,7 @@ public final class OrderFindings {
                     "certificates",
                     "The new brokers read keys and certificates from " + String.join(", ", stores) + ".",
                     "Install these files on each new node, with a certificate for its own address. In target.settings"
-                            + " a path may contain " + NodeOrder.NAME + "."));
+                            + " a path may contain " + NodeOrder.NAME_PLACEHOLDER + "."));
         }
     }
 
@@ -241,7 +241,7 @@ public final class OrderFindings {
                     "An old broker advertises several hosts: " + Listener.join(advertised)
                             + ". Each new broker advertises its address from the inventory on all listeners.",
                     "If some clients cannot reach that address, set advertised.listeners in target.settings, with "
-                            + NodeOrder.NAME + " or " + NodeOrder.ADDRESS + " in the hosts."));
+                            + NodeOrder.NAME_PLACEHOLDER + " or " + NodeOrder.ADDRESS_PLACEHOLDER + " in the hosts."));
         }
     }
 

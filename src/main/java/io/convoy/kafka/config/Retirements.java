@@ -24,7 +24,7 @@ public final class Retirements {
     /** Creates the step that deletes the nodes that the given step provisioned. */
     public static RetireNodes undoing(ProvisionNodes step) {
         Map<String, Integer> ports = new TreeMap<>();
-        step.nodes().forEach(node -> ports.putAll(NodePorts.configured(step.software(), step.settingsOf(node))));
+        step.nodes().forEach(node -> ports.putAll(NodePorts.findConfiguredPorts(step.software(), step.settingsOf(node))));
         return new RetireNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Optional.of(ports));
     }
 

@@ -17,7 +17,7 @@ import io.convoy.kafka.twoclusters.GroupWaivers;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.TwoClusterStep.DropTopics;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
@@ -38,11 +38,11 @@ public final class DrainedClusterGuard implements DeletionGuard {
     private final Teardown teardown;
 
     @Inject
-    public DrainedClusterGuard(KafkaConnections connections, Provisioners provisioners) {
+    public DrainedClusterGuard(KafkaConnections connections, ProvisionerSelector provisioners) {
         this(LiveContents.of(connections), provisioners);
     }
 
-    DrainedClusterGuard(ClusterContents.Source clusters, Provisioners provisioners) {
+    DrainedClusterGuard(ClusterContents.Source clusters, ProvisionerSelector provisioners) {
         this.clusters = clusters;
         this.teardown = new Teardown(provisioners);
     }

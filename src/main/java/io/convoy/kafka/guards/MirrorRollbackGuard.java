@@ -12,7 +12,7 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.twoclusters.EndOffsets;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.Step;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -43,11 +43,11 @@ public final class MirrorRollbackGuard implements DeletionGuard {
     record Baseline(Map<String, Long> ends, Instant at) {}
 
     @Inject
-    public MirrorRollbackGuard(KafkaConnections connections, Provisioners provisioners) {
+    public MirrorRollbackGuard(KafkaConnections connections, ProvisionerSelector provisioners) {
         this(LiveContents.of(connections), provisioners);
     }
 
-    MirrorRollbackGuard(ClusterContents.Source clusters, Provisioners provisioners) {
+    MirrorRollbackGuard(ClusterContents.Source clusters, ProvisionerSelector provisioners) {
         this.clusters = clusters;
         this.teardown = new Teardown(provisioners);
     }

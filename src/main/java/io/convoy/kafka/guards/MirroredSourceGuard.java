@@ -16,7 +16,7 @@ import io.convoy.kafka.twoclusters.MirrorBacklog;
 import io.convoy.kafka.twoclusters.MirrorKeeper;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.Step;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -40,13 +40,13 @@ public final class MirroredSourceGuard implements DeletionGuard {
     private final BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning;
 
     @Inject
-    public MirroredSourceGuard(KafkaConnections connections, Provisioners provisioners, MirrorKeeper keeper) {
+    public MirroredSourceGuard(KafkaConnections connections, ProvisionerSelector provisioners, MirrorKeeper keeper) {
         this(LiveContents.of(connections), provisioners, keeper::keepRunning);
     }
 
     MirroredSourceGuard(
             ClusterContents.Source clusters,
-            Provisioners provisioners,
+            ProvisionerSelector provisioners,
             BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning) {
         this.clusters = clusters;
         this.teardown = new Teardown(provisioners);

@@ -7,7 +7,7 @@ import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * <li>A failed read is tolerated only if a proof is stored and a node that was running then has since stopped.
  * </ol>
  */
-record Teardown(Provisioners provisioners) {
+record Teardown(ProvisionerSelector provisioners) {
 
     private static final Duration AT_ONCE = Duration.ofMillis(100);
 
@@ -52,7 +52,7 @@ record Teardown(Provisioners provisioners) {
     Optional<Outcome> check(
             RetireNodes step, boolean mayHoldData, StepContext context, Supplier<Optional<Outcome>> proof) {
         Map<String, ProvisionState> states = new TreeMap<>();
-        Provisioner provisioner = provisioners.of(context.cluster());
+        Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         step.nodes()
                 .forEach(
                         node -> states.put(node.name(), provisioner.look(NodeOrder.of(context.cluster(), step, node))));

@@ -33,7 +33,7 @@ public record MeasurementDrafts(List<String> datacenters) {
                         "Record offsets before the move",
                         new MeasureOffsets(datacenters, true),
                         EXPECTED)
-                .because("The evidence compares them with the offsets after the move.")
+                .withReason("The evidence compares them with the offsets after the move.")
                 .undoneBy(
                         new MeasureOffsets(datacenters.stream().limit(1).toList(), false),
                         "The offsets after the rollback are recorded for the evidence.");
@@ -46,7 +46,7 @@ public record MeasurementDrafts(List<String> datacenters) {
                         "Compare offsets with those before the move",
                         new MeasureOffsets(datacenters, false),
                         EXPECTED)
-                .because(
+                .withReason(
                         "The evidence then shows each start offset that advanced and each end offset that went back, before"
                                 + " the old brokers are deleted.")
                 .notUndone("This step changes nothing.");

@@ -73,7 +73,7 @@ public record MovingNodes(Cluster cluster, Datacenter source, Datacenter destina
     public List<PlannedNode> numbered(int first) {
         List<PlannedNode> nodes = target();
         return IntStream.range(0, nodes.size())
-                .mapToObj(place -> nodes.get(place).numbered(first + place))
+                .mapToObj(place -> nodes.get(place).withNumber(first + place))
                 .toList();
     }
 

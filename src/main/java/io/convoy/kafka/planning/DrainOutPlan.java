@@ -111,8 +111,8 @@ public final class DrainOutPlan {
                         new Gate("Does every consumer read " + source + " and " + target
                                 + ", under the same group and from the earliest offset in " + target + "?"),
                         TwoClusterDrafts.PEOPLE)
-                .within(TwoClusterDrafts.PEOPLE_AT_MOST)
-                .because("A consumer that moves after the producers would miss their new records, or get them late.")
+                .withTimeLimit(TwoClusterDrafts.PEOPLE_AT_MOST)
+                .withReason("A consumer that moves after the producers would miss their new records, or get them late.")
                 .undoneBy(
                         new Gate("Does every consumer read " + source + " only?"),
                         "The consumers leave " + target + ", which is about to be deleted.");
@@ -125,8 +125,8 @@ public final class DrainOutPlan {
                         "Check that every group reads both clusters",
                         new ReadBoth(source, target),
                         TwoClusterDrafts.LOOK)
-                .within(Duration.ofDays(1))
-                .because("A forgotten group would read nothing after the switch.")
+                .withTimeLimit(Duration.ofDays(1))
+                .withReason("A forgotten group would read nothing after the switch.")
                 .undoneBy(
                         new DrainTopics(target, drafts.quietTime()),
                         "Records that producers have sent there are read to the end before any consumer leaves.");
@@ -134,7 +134,7 @@ public final class DrainOutPlan {
 
     private StepDraft producersGo() {
         return drafts.producersGo()
-                .because("Consumers can finish the source only when no new records arrive there.")
+                .withReason("Consumers can finish the source only when no new records arrive there.")
                 .undoneBy(
                         drafts.producers(target, source),
                         "The producers write to " + source + " again; consumers still read both.");
@@ -147,8 +147,8 @@ public final class DrainOutPlan {
                         "Wait until every group has read " + source + " to its end",
                         new DrainTopics(source, drafts.quietTime()),
                         DRAINING)
-                .within(DRAINING_AT_MOST)
-                .because("A group would lose the records that it has not read when the source is deleted.")
+                .withTimeLimit(DRAINING_AT_MOST)
+                .withReason("A group would lose the records that it has not read when the source is deleted.")
                 .notUndone("This step changes nothing.");
     }
 }

@@ -68,13 +68,13 @@ record KafkaSnapshot(
 
     /** Adds findings about the share groups and streams groups, which no step of the plan tracks. */
     ChangePlan withOtherGroups(ChangePlan plan) {
-        return plan.with(OtherGroupFindings.of(plan.strategy(), otherGroups, move.nodes()));
+        return plan.withFindings(OtherGroupFindings.of(plan.strategy(), otherGroups, move.nodes()));
     }
 
     /** Adds findings about the permissions that the plan's strategy needs and that Convoy's login lacks. */
     ChangePlan withMissingRights(ChangePlan plan) {
         boolean isShared = plan.strategy().equals(SharedClusterPlan.STRATEGY);
-        return plan.with(rights.map(login -> isShared ? login.checkSharedCluster(cluster()) : login.checkTwoClusters())
+        return plan.withFindings(rights.map(login -> isShared ? login.checkSharedCluster(cluster()) : login.checkTwoClusters())
                 .orElse(List.of()));
     }
 

@@ -161,7 +161,7 @@ public final class MirrorMakerPlan {
     private List<StepDraft> mirroring() {
         return List.of(
                 StepDraft.of("mirror", "start-mirror", "Start MirrorMaker", mirror.start(), TwoClusterDrafts.PER_NODE)
-                        .because("It copies records, topic configurations and the groups' offsets, in one"
+                        .withReason("It copies records, topic configurations and the groups' offsets, in one"
                                 + " direction only.")
                         .undoneBy(mirror.stop(), "Copying stops; the source is not affected."),
                 StepDraft.of(
@@ -170,7 +170,7 @@ public final class MirrorMakerPlan {
                                 "Wait until nearly all records are copied",
                                 new MirrorTopics(source, target, NEARLY),
                                 workers.copying())
-                        .because("Consumers that move earlier would find fewer records than they have already read.")
+                        .withReason("Consumers that move earlier would find fewer records than they have already read.")
                         .notUndone("This step changes nothing."),
                 StepDraft.of(
                                 "mirror",
@@ -178,8 +178,8 @@ public final class MirrorMakerPlan {
                                 "Check that MirrorMaker follows every group",
                                 new TranslateGroups(source, target, mirror.prefix(), Duration.ZERO),
                                 TwoClusterDrafts.PER_NODE)
-                        .within(Duration.ofDays(1))
-                        .because("MirrorMaker can only translate offsets that it has recorded while the group was"
+                        .withTimeLimit(Duration.ofDays(1))
+                        .withReason("MirrorMaker can only translate offsets that it has recorded while the group was"
                                 + " running. Groups that stop too early get many records twice.")
                         .notUndone("This step changes nothing."));
     }
@@ -193,8 +193,8 @@ public final class MirrorMakerPlan {
                                 new Gate("Have all consumers committed and stopped in " + source + "? They start in "
                                         + target + " when their offsets are there."),
                                 TwoClusterDrafts.PEOPLE)
-                        .within(TwoClusterDrafts.PEOPLE_AT_MOST)
-                        .because("MirrorMaker writes offsets only for groups that have no member in " + target
+                        .withTimeLimit(TwoClusterDrafts.PEOPLE_AT_MOST)
+                        .withReason("MirrorMaker writes offsets only for groups that have no member in " + target
                                 + ", and a group that still reads would be ahead of them.")
                         .undoneBy(
                                 new Gate("Do all consumers read in " + source + " again?"),
@@ -207,8 +207,8 @@ public final class MirrorMakerPlan {
                                 "Check that no group reads in " + source + " any more",
                                 new LeaveGroups(source),
                                 TwoClusterDrafts.LOOK)
-                        .within(Duration.ofDays(1))
-                        .because("A forgotten group would keep reading from a cluster that gets no new records.")
+                        .withTimeLimit(Duration.ofDays(1))
+                        .withReason("A forgotten group would keep reading from a cluster that gets no new records.")
                         .notUndone("This step changes nothing."),
                 StepDraft.of(
                                 "consumers",
@@ -216,7 +216,7 @@ public final class MirrorMakerPlan {
                                 "Check that every group has offsets in " + target,
                                 new TranslateGroups(source, target, mirror.prefix(), SETTLED),
                                 SETTLED.multipliedBy(2))
-                        .because("A group without offsets would start at the end and miss records, or at the beginning"
+                        .withReason("A group without offsets would start at the end and miss records, or at the beginning"
                                 + " and read all of them again.")
                         .notUndone("This step changes nothing."),
                 StepDraft.of(
@@ -229,8 +229,8 @@ public final class MirrorMakerPlan {
                                                 : ", topics with and without " + mirror.prefix()
                                                         + " before their names?")),
                                 TwoClusterDrafts.PEOPLE)
-                        .within(TwoClusterDrafts.PEOPLE_AT_MOST)
-                        .because("From now on they read the copies.")
+                        .withTimeLimit(TwoClusterDrafts.PEOPLE_AT_MOST)
+                        .withReason("From now on they read the copies.")
                         .undoneBy(
                                 new Gate("Have all consumers stopped in " + target + "?"),
                                 "They stop reading the" + " copies."),
@@ -240,8 +240,8 @@ public final class MirrorMakerPlan {
                                 "Check that every group reads in " + target,
                                 new ReadThere(source, target, mirror.prefix(), groups()),
                                 TwoClusterDrafts.LOOK)
-                        .within(Duration.ofDays(1))
-                        .because("A forgotten group would read nothing after the producers' switch.")
+                        .withTimeLimit(Duration.ofDays(1))
+                        .withReason("A forgotten group would read nothing after the producers' switch.")
                         .notUndone("This step changes nothing."));
     }
 
@@ -260,8 +260,8 @@ public final class MirrorMakerPlan {
                                 "Check that MirrorMaker still copies everything",
                                 new MirrorTopics(source, target, NEARLY),
                                 TwoClusterDrafts.LOOK)
-                        .within(Duration.ofDays(1))
-                        .because("After the point of no return a part of it that has given up would hold up the last"
+                        .withTimeLimit(Duration.ofDays(1))
+                        .withReason("After the point of no return a part of it that has given up would hold up the last"
                                 + " records.")
                         .notUndone("This step changes nothing."),
                 drafts.pointOfNoReturn(
@@ -273,8 +273,8 @@ public final class MirrorMakerPlan {
                                 "Check that MirrorMaker has kept up",
                                 new MirrorTopics(source, target, NEARLY),
                                 TwoClusterDrafts.LOOK)
-                        .within(Duration.ofDays(1))
-                        .because("After the next step, copies to a LogAppendTime topic get the time at"
+                        .withTimeLimit(Duration.ofDays(1))
+                        .withReason("After the next step, copies to a LogAppendTime topic get the time at"
                                 + " which they are copied.")
                         .notUndone("This step changes nothing."),
                 drafts.topics(
@@ -286,7 +286,7 @@ public final class MirrorMakerPlan {
                                         + " meanwhile get their settings too.")
                         .notUndone("The point of no return has been passed."),
                 drafts.producersGo()
-                        .because("Producers move last: until now every record was in both clusters.")
+                        .withReason("Producers move last: until now every record was in both clusters.")
                         .notUndone("The point of no return has been passed."),
                 drafts.quiet(),
                 StepDraft.of(
@@ -295,7 +295,7 @@ public final class MirrorMakerPlan {
                                 "Wait until the last record is copied",
                                 new MirrorTopics(source, target, 0),
                                 TwoClusterDrafts.PER_NODE)
-                        .because("Records that have not been copied would be lost with " + source + ".")
+                        .withReason("Records that have not been copied would be lost with " + source + ".")
                         .notUndone("This step changes nothing."),
                 drafts.topics(
                                 "producers",
@@ -313,7 +313,7 @@ public final class MirrorMakerPlan {
                 drafts.leave(),
                 drafts.retire(),
                 StepDraft.of("retirement", "stop-mirror", "Stop MirrorMaker", mirror.stop(), TwoClusterDrafts.PER_NODE)
-                        .because("It runs until " + source
+                        .withReason("It runs until " + source
                                 + " is gone, so that it copies late records too. It logs errors meanwhile.")
                         .notUndone("The point of no return has been passed."));
     }

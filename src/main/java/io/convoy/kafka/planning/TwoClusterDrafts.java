@@ -46,8 +46,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                 summary,
                 findings,
                 KafkaFacts.of(move),
-                StepDraft.numbered(steps));
-        return plan.with(KafkaOverview.of(move.nodes(), move.seen().map(Seen::view)));
+                StepDraft.assignIds(steps));
+        return plan.withOverview(KafkaOverview.of(move.nodes(), move.seen().map(Seen::view)));
     }
 
     private String source() {
@@ -67,7 +67,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                                 + " as a separate cluster",
                         step,
                         PER_NODE.multipliedBy(Math.max(1, move.numbered().size())))
-                .because("Its own cluster id and controllers keep it separate from the source: neither"
+                .withReason("Its own cluster id and controllers keep it separate from the source: neither"
                         + " can harm the other.")
                 .undoneBy(Retirements.ofSecondCluster(step, move.nodes().target()), "The new brokers are deleted.");
     }
@@ -83,7 +83,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                                 move.brokers(),
                                 Optional.of(Founding.plannedDifferences(move))),
                         PER_NODE)
-                .because("Convoy must not mistake another cluster at these addresses for the new one, nor copy data to"
+                .withReason("Convoy must not mistake another cluster at these addresses for the new one, nor copy data to"
                         + " brokers whose settings would lose it or open access to it.")
                 .notUndone("This step changes nothing.");
     }
@@ -114,7 +114,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         title,
                         step,
                         Duration.ofSeconds(10 + move.topics().size() / TOPICS_A_SECOND))
-                .because(why);
+                .withReason(why);
     }
 
     StepDraft access() {
@@ -124,8 +124,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "Copy ACLs and quotas from " + source() + " to " + target(),
                         new CopyAccess(source(), target()),
                         LOOK)
-                .within(PEOPLE_AT_MOST)
-                .because("Clients would be refused in " + target() + ", or could do there what they may not do here.")
+                .withTimeLimit(PEOPLE_AT_MOST)
+                .withReason("Clients would be refused in " + target() + ", or could do there what they may not do here.")
                 .notUndone("They belong to " + target() + " and go with its brokers.");
     }
 
@@ -136,7 +136,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "Move producers from " + source() + " to " + target(),
                         producers(source(), target()),
                         PEOPLE)
-                .within(PEOPLE_AT_MOST);
+                .withTimeLimit(PEOPLE_AT_MOST);
     }
 
     /**
@@ -165,8 +165,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "Check that no producer writes to " + source() + " any more",
                         new AwaitQuiet(source(), quietTime()),
                         quietTime().plus(LOOK))
-                .within(quietTime().plusDays(1))
-                .because("A forgotten producer would write records that no consumer reads, and fail when"
+                .withTimeLimit(quietTime().plusDays(1))
+                .withReason("A forgotten producer would write records that no consumer reads, and fail when"
                         + " the source stops.")
                 .notUndone("This step changes nothing.");
     }
@@ -178,8 +178,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "Check that records arrive in " + target(),
                         new AwaitWrites(target()),
                         LOOK)
-                .within(Duration.ofDays(1))
-                .because("Stopped producers write nothing to the old cluster either. Only this step shows that they"
+                .withTimeLimit(Duration.ofDays(1))
+                .withReason("Stopped producers write nothing to the old cluster either. Only this step shows that they"
                         + " write to the new one.")
                 .notUndone("This step changes nothing.");
     }
@@ -191,9 +191,9 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "Give up the rollback to " + source(),
                         new PointOfNoReturn(statement),
                         PEOPLE)
-                .because(why)
+                .withReason(why)
                 .notUndone("This is the point of no return.")
-                .within(PEOPLE_AT_MOST);
+                .withTimeLimit(PEOPLE_AT_MOST);
     }
 
     StepDraft leave() {
@@ -203,8 +203,8 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                         "Check that no group reads in " + source() + " any more",
                         new LeaveGroups(source()),
                         PEOPLE)
-                .within(PEOPLE_AT_MOST)
-                .because("A consumer that still polls " + source() + " would fail when it stops.")
+                .withTimeLimit(PEOPLE_AT_MOST)
+                .withReason("A consumer that still polls " + source() + " would fail when it stops.")
                 .notUndone("This step changes nothing.");
     }
 
@@ -219,7 +219,7 @@ record TwoClusterDrafts(TwoClusterMigration move) {
                                 move.sourceBroker(),
                                 move.seen().map(Seen::view)),
                         PER_NODE)
-                .because("Right before they stop, Convoy checks again that no topic is hidden from it,"
+                .withReason("Right before they stop, Convoy checks again that no topic is hidden from it,"
                         + " that none has grown for "
                         + DurationText.format(quietTime())
                         + " (target.clientsQuiet), and that the last records have been read or"

@@ -40,7 +40,7 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         "Upgrade the quorum to a dynamic one",
                         new UpgradeQuorum(),
                         PER_NODE)
-                .because("Its voters are set in controller.quorum.voters, and new controllers cannot register with such"
+                .withReason("Its voters are set in controller.quorum.voters, and new controllers cannot register with such"
                         + " a quorum. It is upgraded while it runs, without a restart.")
                 .notUndone(
                         "Kafka cannot undo this. A dynamic quorum whose voters do not change behaves like a static one.");
@@ -64,7 +64,7 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         "Start " + nodes.size() + " controllers of " + target(),
                         step,
                         PER_NODE.multipliedBy(nodes.size()))
-                .because(
+                .withReason(
                         "They follow the quorum and have no vote yet. The inventory names them apart from the brokers.")
                 .undoneBy(Retirements.undoing(step), "The new controllers are deleted; they have no vote any more.");
     }
@@ -77,7 +77,7 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                         "Add the controllers of " + target() + " as voters",
                         new MoveControllers(change.both(), apart),
                         PER_NODE)
-                .because("One voter at a time, so that two separate majorities can never form. The old controllers keep"
+                .withReason("One voter at a time, so that two separate majorities can never form. The old controllers keep"
                         + " their votes while the old brokers run, because these find the active"
                         + " controller only through them.")
                 .undoneBy(
@@ -103,7 +103,7 @@ record ControllerDrafts(SharedClusterMigration move, VoterChange change) {
                                 nodes,
                                 BrokerSettings.template(move).quorumListeners()),
                         PER_NODE.multipliedBy(nodes.size()))
-                .because("One at a time, the active one last: each stops, loses its vote (kafka-metadata-quorum.sh"
+                .withReason("One at a time, the active one last: each stops, loses its vote (kafka-metadata-quorum.sh"
                         + " remove-controller), and only then is deleted. One that ran could take its vote back ("
                         + VoterChange.JOINS_BY_ITSELF + ").")
                 .notUndone("The point of no return has been passed.");

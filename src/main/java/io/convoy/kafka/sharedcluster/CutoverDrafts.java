@@ -44,7 +44,7 @@ final class CutoverDrafts {
                         "Make brokers count requests per client id",
                         new NameClients(true),
                         AT_ONCE)
-                .because("Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so"
+                .withReason("Brokers do so as soon as any client id has a quota. Convoy sets one for its own client id, so"
                         + " high that it is never reached. It limits no client.")
                 .undoneBy(new NameClients(false), "The quota is removed.");
     }
@@ -64,7 +64,7 @@ final class CutoverDrafts {
                         "Move the clients' bootstrap.servers from " + source + " to " + target,
                         new LeaveClients(source, move.sources(), quiet),
                         quiet.multipliedBy(2))
-                .because("Running clients have followed the leaders automatically. But a client that restarts first"
+                .withReason("Running clients have followed the leaders automatically. But a client that restarts first"
                         + " uses its bootstrap list, and " + source
                         + " is about to stop. Give every client a list with brokers of "
                         + target
@@ -74,13 +74,13 @@ final class CutoverDrafts {
                         new Gate("Does bootstrap.servers of every client name brokers of " + source + ", and none of "
                                 + target + "?"),
                         "Both lists work until the old brokers stop. After a rollback, clients need the old list again.")
-                .within(PEOPLE_AT_MOST);
+                .withTimeLimit(PEOPLE_AT_MOST);
     }
 
     private static StepDraft forget() {
         return StepDraft.of(
                         "retirement", "forget-clients", "Remove Convoy's client quota", new NameClients(false), AT_ONCE)
-                .because("It was needed only to see the clients of the old brokers.")
+                .withReason("It was needed only to see the clients of the old brokers.")
                 .notUndone("The point of no return has been passed.");
     }
 }

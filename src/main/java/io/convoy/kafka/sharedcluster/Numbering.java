@@ -41,7 +41,7 @@ record Numbering(SharedClusterMigration move) {
         int fresh = (int) nodes.stream().filter(node -> known(node).isEmpty()).count();
         Iterator<Integer> free = new FreeNumbers(taken(), highest()).next(fresh).iterator();
         return nodes.stream()
-                .map(node -> node.numbered(known(node).orElseGet(free::next)))
+                .map(node -> node.withNumber(known(node).orElseGet(free::next)))
                 .toList();
     }
 

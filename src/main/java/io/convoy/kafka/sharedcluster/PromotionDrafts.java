@@ -37,7 +37,7 @@ final class PromotionDrafts {
                         new PromoteMetadata(
                                 servers.servers(), servers.voters(), leaving, servers.connect(), move.destinationIds()),
                         PER_NODE.multipliedBy(servers.servers().size() + leaving.size()))
-                .because("Only this cluster uses the ensemble, and Convoy may reconfigure it. So it stays one ensemble,"
+                .withReason("Only this cluster uses the ensemble, and Convoy may reconfigure it. So it stays one ensemble,"
                         + " nothing is stopped and no data has to be deleted. One vote changes at a"
                         + " time, the leader's last, and only while a majority of the new voters is"
                         + " up. If an answer is lost, Convoy checks the state before it continues.")
@@ -58,13 +58,13 @@ final class PromotionDrafts {
                                         .map(server -> node(server, source))
                                         .toList()),
                         PER_NODE)
-                .because("They have no vote. While they run, they follow the leader and hold a copy of" + " all data.")
+                .withReason("They have no vote. While they run, they follow the leader and hold a copy of" + " all data.")
                 .notUndone(PASSED);
     }
 
     private static PlannedNode node(PlannedServer server, String rack) {
         return new PlannedNode(
-                server.node(), rack, Optional.of(server.at().host()), Optional.empty(), Optional.of(server.id()));
+                server.node(), rack, Optional.of(server.parsedEndpoint().host()), Optional.empty(), Optional.of(server.id()));
     }
 
     private static StepDraft leave(MetadataServers servers) {
@@ -74,7 +74,7 @@ final class PromotionDrafts {
                         "Check that the old ZooKeeper servers are gone",
                         new LeaveServers(servers.servers(), servers.promotion().leaving()),
                         PER_NODE)
-                .because("Whoever stops them may use other names for them. This step asks the servers themselves, and"
+                .withReason("Whoever stops them may use other names for them. This step asks the servers themselves, and"
                         + " the leader.")
                 .notUndone("This step changes nothing.");
     }

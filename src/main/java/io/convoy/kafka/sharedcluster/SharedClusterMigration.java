@@ -144,7 +144,7 @@ public record SharedClusterMigration(
     List<PlannedNode> numberedSources() {
         return nodes.sources().stream()
                 .map(node ->
-                        at(node).map(live -> node.numbered(live.id().value())).orElse(node))
+                        at(node).map(live -> node.withNumber(live.id().value())).orElse(node))
                 .toList();
     }
 

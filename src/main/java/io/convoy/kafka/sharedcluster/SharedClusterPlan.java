@@ -53,8 +53,8 @@ public final class SharedClusterPlan {
                 summary(move),
                 KafkaFindings.of(move, preview),
                 KafkaFacts.of(move),
-                StepDraft.numbered(drafts(move, duration(move, preview))));
-        return plan.with(KafkaOverview.of(move.nodes(), move.observed()));
+                StepDraft.assignIds(drafts(move, duration(move, preview))));
+        return plan.withOverview(KafkaOverview.of(move.nodes(), move.observed()));
     }
 
     /** Returns the current blockers of the migration, with the same text as the plan's blocking findings. */
@@ -120,7 +120,7 @@ public final class SharedClusterPlan {
                         "Check that partitions can be moved",
                         new CheckPartitions(move.sourceIds()),
                         LOOK)
-                .because("A partition that is offline, below min.insync.replicas, or being reassigned by someone else"
+                .withReason("A partition that is offline, below min.insync.replicas, or being reassigned by someone else"
                         + " cannot be moved without risk, and the new brokers need racks enough for its replicas.")
                 .notUndone("This step changes nothing.");
     }
@@ -134,7 +134,7 @@ public final class SharedClusterPlan {
                         "Start " + Plurals.format(move.destinations().size(), "broker") + " of " + target,
                         step,
                         PER_NODE.multipliedBy(move.destinations().size()))
-                .because("They get the listeners and settings of the old ones. A broker without the listener that"
+                .withReason("They get the listeners and settings of the old ones. A broker without the listener that"
                         + " brokers use between each other starts, but breaks the controller.")
                 .undoneBy(Retirements.undoing(step), "The new brokers are deleted; they hold no data any more.");
     }
@@ -150,7 +150,7 @@ public final class SharedClusterPlan {
                                 move.destinations(),
                                 Optional.of(BrokerSettings.template(move).plannedDifferences())),
                         PER_NODE)
-                .because(
+                .withReason(
                         "A broker applies its own settings to the partitions that it gets. With a shorter retention it would"
                                 + " delete records, without the authorizer it would let every client in, and in the wrong rack it"
                                 + " would break the placement of replicas.")
@@ -165,7 +165,7 @@ public final class SharedClusterPlan {
                         "Move every partition to " + move.nodes().destination().name(),
                         new MovePartitions(move.sourceIds(), move.destinationIds(), once, BATCH, move.throttle()),
                         copying)
-                .because((once
+                .withReason((once
                                 ? "One replica of each partition crosses the link and becomes leader; the others copy"
                                         + " from it locally. This sends a third of the bytes over the link."
                                 : "All new replicas are in place before any leader moves.")
@@ -209,9 +209,9 @@ public final class SharedClusterPlan {
                                 + " are stopped and their disks are deleted. A client that is switched off now must"
                                 + " not come back with only their addresses."),
                         PEOPLE)
-                .because("Their partitions have moved, but going back would mean creating the brokers again.")
+                .withReason("Their partitions have moved, but going back would mean creating the brokers again.")
                 .notUndone("This is the point of no return.")
-                .within(PEOPLE_AT_MOST);
+                .withTimeLimit(PEOPLE_AT_MOST);
     }
 
     private static StepDraft retire(SharedClusterMigration move) {
@@ -223,7 +223,7 @@ public final class SharedClusterPlan {
                         Retirements.ofOldBrokers(
                                 move.nodes(), move.numberedSources(), move.inherited(), move.observed()),
                         PER_NODE.multipliedBy(move.sources().size()))
-                .because("Right before they stop, Convoy checks again for replicas and for clients, and first moves"
+                .withReason("Right before they stop, Convoy checks again for replicas and for clients, and first moves"
                         + " partitions that were created in the meantime."
                         + (move.quorum().isEmpty()
                                 ? ""
@@ -243,7 +243,7 @@ public final class SharedClusterPlan {
                         new LeaveBrokers(
                                 source, move.sources(), move.zookeeper().map(servers -> true)),
                         LOOK)
-                .because(
+                .withReason(
                         "A stopped broker that is still registered counts when topics are created, and shows up as down.")
                 .notUndone("The point of no return has been passed.");
     }

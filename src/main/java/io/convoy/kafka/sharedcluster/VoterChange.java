@@ -46,7 +46,7 @@ record VoterChange(SharedClusterMigration move, Quorum quorum) {
     /** Returns the old controllers that are not brokers, with their ids in the quorum. */
     List<PlannedNode> leavingApart() {
         return move.nodes().sourceControllers().stream()
-                .map(node -> number(node).map(node::numbered).orElse(node))
+                .map(node -> number(node).map(node::withNumber).orElse(node))
                 .toList();
     }
 

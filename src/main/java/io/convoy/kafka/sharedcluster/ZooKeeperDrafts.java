@@ -39,7 +39,7 @@ final class ZooKeeperDrafts {
                                 servers.nodes(target),
                                 servers.observing()),
                         PER_NODE.multipliedBy(servers.targets().size()))
-                .because("As observers they have no vote, and the existing servers need no change and no restart. The"
+                .withReason("As observers they have no vote, and the existing servers need no change and no restart. The"
                         + " new brokers use only them, so that the old servers are not needed in the end.")
                 .undoneBy(
                         new RetireNodes(target, MetadataServers.SOFTWARE, servers.version(), servers.nodes(target)),
@@ -55,7 +55,7 @@ final class ZooKeeperDrafts {
                         new JoinObservers(
                                 target, servers.servers(), servers.sourceNames(), Optional.of(servers.observing())),
                         PER_NODE)
-                .because(
+                .withReason(
                         "A broker that starts with a lagging server would see outdated metadata. Convoy also compares the"
                                 + " servers' effective settings with the plan, while a correction is still cheap.")
                 .notUndone("This step changes nothing.");
@@ -81,7 +81,7 @@ final class ZooKeeperDrafts {
                                 servers.connect(),
                                 move.destinationIds()),
                         PER_NODE)
-                .because(whyFork(servers))
+                .withReason(whyFork(servers))
                 .notUndone("The point of no return has been passed.");
     }
 
@@ -110,7 +110,7 @@ final class ZooKeeperDrafts {
                         "Delete the data of other clusters from the new ensemble",
                         new CleanMetadata(servers.servers(), servers.sourceNames(), servers.chroot()),
                         PER_NODE)
-                .because("The observers have copied all data of the old ensemble. Nothing is deleted before a test"
+                .withReason("The observers have copied all data of the old ensemble. Nothing is deleted before a test"
                         + " write on each side has shown that it does not reach the other side.")
                 .notUndone("Only copies are deleted; the old ensemble holds the originals.");
     }

@@ -12,7 +12,7 @@ import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -77,8 +77,8 @@ public class MirrorKeeper {
     }
 
     @Inject
-    MirrorKeeper(Provisioners provisioners, KafkaConnections links) {
-        this(provisioners::of, cluster -> failure(cluster, links), BACKOFF);
+    MirrorKeeper(ProvisionerSelector provisioners, KafkaConnections links) {
+        this(provisioners::provisionerFor, cluster -> failure(cluster, links), BACKOFF);
     }
 
     MirrorKeeper(

@@ -131,7 +131,7 @@ public record MirrorSettings(TwoClusterMigration move) {
 
     /** Lets the workers share tasks. They find each other through the destination and forward work over HTTP. */
     private void sharing(Map<String, String> properties) {
-        properties.put("listeners", "http://" + NodeOrder.ADDRESS + ":" + PORT);
+        properties.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
         properties.put("dedicated.mode.enable.internal.rest", "true");
         properties.put("tasks.max", String.valueOf(TASKS_A_WORKER * workers().size()));
         // By default, the tasks of a dead worker would stay unassigned for five minutes.

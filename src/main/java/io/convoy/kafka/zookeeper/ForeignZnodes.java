@@ -40,7 +40,7 @@ public final class ForeignZnodes {
     public static Map<String, Boolean> findOriginals(CleanMetadata step) {
         List<String> foreign;
         try (MetadataTree own =
-                MetadataTree.of(step.servers().stream().map(PlannedServer::at).toList())) {
+                MetadataTree.of(step.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
             foreign = of(own, step.chroot());
         }
         Map<String, Boolean> originals = new TreeMap<>();

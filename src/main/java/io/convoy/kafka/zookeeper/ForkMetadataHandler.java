@@ -15,7 +15,7 @@ import io.convoy.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.plan.model.PlannedServer;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -65,8 +65,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     private final KafkaConnections links;
 
     @Inject
-    ForkMetadataHandler(Provisioners provisioners, KafkaConnections links) {
-        this(provisioners::of, links);
+    ForkMetadataHandler(ProvisionerSelector provisioners, KafkaConnections links) {
+        this(provisioners::provisionerFor, links);
     }
 
     ForkMetadataHandler(Function<Cluster, Provisioner> provisioners, KafkaConnections links) {
@@ -130,7 +130,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                     : report("Stopping", stop.server(), state);
         }
         if (next instanceof Next.StopAnchor stop) {
-            MetadataTree.catchUp(stop.server().at());
+            MetadataTree.catchUp(stop.server().parsedEndpoint());
             ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
             if (state instanceof ProvisionState.ActionRequired) {
                 memory.keep(
@@ -190,7 +190,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         if (state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent) {
             return Running.STOPPED;
         }
-        return switch (FourLetterCommands.state(server.at()).condition()) {
+        return switch (FourLetterCommands.state(server.parsedEndpoint()).condition()) {
             case OBSERVER -> Running.OBSERVES;
             case LEADER, FOLLOWER -> hasOtherMembers(step, server) ? Running.MISCONFIGURED : Running.VOTES;
             case STANDALONE -> Running.MISCONFIGURED;
@@ -205,7 +205,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
         Set<Integer> members =
-                FourLetterCommands.membership(server.at()).servers().keySet();
+                FourLetterCommands.membership(server.parsedEndpoint()).servers().keySet();
         return !members.isEmpty()
                 && !members.equals(
                         step.servers().stream().map(PlannedServer::id).collect(Collectors.toSet()));

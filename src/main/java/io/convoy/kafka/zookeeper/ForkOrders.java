@@ -41,7 +41,7 @@ class ForkOrders implements OrderSource {
         return new PlannedNode(
                 server.node(),
                 step.datacenter(),
-                Optional.of(server.at().host()),
+                Optional.of(server.parsedEndpoint().host()),
                 Optional.empty(),
                 Optional.of(server.id()));
     }

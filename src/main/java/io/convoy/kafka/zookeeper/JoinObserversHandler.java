@@ -31,7 +31,7 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
         Map<PlannedServer, Condition> conditions = new LinkedHashMap<>();
         step.servers()
                 .forEach(server -> conditions.put(
-                        server, FourLetterCommands.state(server.at()).condition()));
+                        server, FourLetterCommands.state(server.parsedEndpoint()).condition()));
         List<String> missing = conditions.entrySet().stream()
                 .filter(entry -> entry.getValue() == Condition.SILENT || entry.getValue() == Condition.LOOKING)
                 .map(entry -> entry.getKey().endpoint())
@@ -48,14 +48,14 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
         conditions.forEach((server, condition) -> new ObserverCheck(
                         server,
                         condition,
-                        FourLetterCommands.allowed(server.at(), ServerSettings.COMMANDS),
-                        FourLetterCommands.settings(server.at()))
+                        FourLetterCommands.allowed(server.parsedEndpoint(), ServerSettings.COMMANDS),
+                        FourLetterCommands.settings(server.parsedEndpoint()))
                 .addTo(comparison, step.settings().orElse(Map.of())));
         if (comparison.hasCriticalDifferences()) {
-            return comparison.outcome();
+            return comparison.toOutcome();
         }
-        Provisioning.of(context.cluster()).zooKeeperSettings().forEach(comparison::deliberate);
-        step.servers().forEach(server -> MetadataTree.catchUp(server.at()));
+        Provisioning.of(context.cluster()).zooKeeperSettings().forEach(comparison::recordDeliberateChange);
+        step.servers().forEach(server -> MetadataTree.catchUp(server.parsedEndpoint()));
         List<String> evidence = new ArrayList<>();
         evidence.add(
                 "All " + conditions.size() + " ZooKeeper servers of " + step.datacenter() + " observe the ensemble of "

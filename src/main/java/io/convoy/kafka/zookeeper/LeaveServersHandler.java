@@ -28,7 +28,7 @@ class LeaveServersHandler implements StatelessHandler<LeaveServers> {
     @Override
     public Outcome advance(LeaveServers step, StepContext context) {
         List<Endpoint> running = step.leaving().stream()
-                .map(PlannedServer::at)
+                .map(PlannedServer::parsedEndpoint)
                 .filter(server -> !FourLetterCommands.state(server).is(Condition.SILENT))
                 .toList();
         if (!running.isEmpty()) {

@@ -91,7 +91,7 @@ public record MetadataServers(
                 .map(server -> new PlannedNode(
                         server.node(),
                         rack,
-                        Optional.of(server.at().host()),
+                        Optional.of(server.parsedEndpoint().host()),
                         Optional.empty(),
                         Optional.of(server.id())))
                 .toList();
@@ -126,7 +126,7 @@ public record MetadataServers(
     private Map<String, String> lines(String role) {
         Map<String, String> lines = new TreeMap<>();
         for (PlannedServer server : servers()) {
-            Map.Entry<String, String> line = seen.config().line(server.id(), server.at(), role);
+            Map.Entry<String, String> line = seen.config().line(server.id(), server.parsedEndpoint(), role);
             lines.put(line.getKey(), line.getValue());
         }
         return lines;

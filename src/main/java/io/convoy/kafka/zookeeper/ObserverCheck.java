@@ -25,7 +25,7 @@ record ObserverCheck(PlannedServer server, Condition condition, List<String> all
 
     void addTo(SettingsComparison comparison, Map<String, String> ordered) {
         String node = server.node();
-        comparison.compare(
+        comparison.compareSetting(
                 node,
                 ServerSettings.WHITELIST,
                 Optional.of("allowing " + String.join(", ", ServerSettings.COMMANDS)),
@@ -37,16 +37,16 @@ record ObserverCheck(PlannedServer server, Condition condition, List<String> all
         boolean learns = condition == Condition.OBSERVER
                 || (condition == Condition.FOLLOWER && !members.voters().contains(server.id()));
         String mode = learns ? "observer" : condition.name().toLowerCase(Locale.ROOT);
-        comparison.compare(node, "mode", Optional.of("observer"), Optional.of(mode), true);
+        comparison.compareSetting(node, "mode", Optional.of("observer"), Optional.of(mode), true);
         if (settings.isEmpty()) {
-            comparison.notChecked(node, "its settings, because it did not answer conf");
+            comparison.recordNotChecked(node, "its settings, because it did not answer conf");
             return;
         }
-        comparison.compare(node, "myid", Optional.of(Integer.toString(server.id())), effective("serverId"), true);
+        comparison.compareSetting(node, "myid", Optional.of(Integer.toString(server.id())), effective("serverId"), true);
         SortedSet<Integer> voters = parseMembers(ordered).voters();
         if (!voters.isEmpty()) {
             // An observer that does not know a voter loses the ensemble when that voter becomes leader.
-            comparison.compare(
+            comparison.compareSetting(
                     node,
                     "the list of voters",
                     Optional.of(voters.toString()),
@@ -56,10 +56,10 @@ record ObserverCheck(PlannedServer server, Condition condition, List<String> all
         for (String key : ServerSettings.LIMITS) {
             String expected = ordered.get(key);
             if (expected != null) {
-                comparison.compare(node, key, Optional.of(expected), effective(key), isTooLow(key, expected));
+                comparison.compareSetting(node, key, Optional.of(expected), effective(key), isTooLow(key, expected));
             }
         }
-        comparison.notChecked(node, "jute.maxbuffer and other system properties, which conf does not report");
+        comparison.recordNotChecked(node, "jute.maxbuffer and other system properties, which conf does not report");
     }
 
     private Optional<String> effective(String key) {

@@ -112,7 +112,7 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
     private static List<Endpoint> serving(List<Member> members) {
         return members.stream()
                 .filter(Member::serves)
-                .map(member -> member.server().at())
+                .map(member -> member.server().parsedEndpoint())
                 .toList();
     }
 
@@ -125,13 +125,13 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         return servers.stream()
                 .map(server -> new Member(
                         server,
-                        FourLetterCommands.state(server.at()).condition(),
-                        FourLetterCommands.membership(server.at())))
+                        FourLetterCommands.state(server.parsedEndpoint()).condition(),
+                        FourLetterCommands.membership(server.parsedEndpoint())))
                 .toList();
     }
 
     private static Outcome whenNobodyIsLeft(PromoteMetadata step) {
-        return judgeClients(step, server -> FourLetterCommands.clients(server.at()));
+        return judgeClients(step, server -> FourLetterCommands.clients(server.parsedEndpoint()));
     }
 
     /**

@@ -17,7 +17,7 @@ record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run
     static final String PROBE = "/convoy-probe-";
 
     Separation look() {
-        List<Endpoint> servers = own.stream().map(PlannedServer::at).toList();
+        List<Endpoint> servers = own.stream().map(PlannedServer::parsedEndpoint).toList();
         List<Endpoint> heard = Stream.concat(
                         hear("own", servers, others).stream(), hear("other", others, servers).stream())
                 .toList();
@@ -26,7 +26,7 @@ record SeparationProof(List<PlannedServer> own, List<Endpoint> others, RunId run
 
     /** Reads the states, memberships and leader counters that the ensemble's servers report. */
     static Separation standing(List<PlannedServer> own, List<Endpoint> heard) {
-        List<Endpoint> servers = own.stream().map(PlannedServer::at).toList();
+        List<Endpoint> servers = own.stream().map(PlannedServer::parsedEndpoint).toList();
         List<ServerState> states =
                 servers.stream().map(FourLetterCommands::state).toList();
         Map<String, String> learners = states.stream()

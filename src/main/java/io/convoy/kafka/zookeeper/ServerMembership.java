@@ -10,7 +10,7 @@ import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.PlannedNode;
-import io.convoy.provision.Membership;
+import io.convoy.provision.NodeMembershipCheck;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Prevents the deletion of a ZooKeeper server that still has a vote, according to the servers that remain. */
 @Singleton
-final class ServerMembership implements Membership {
+final class ServerMembership implements NodeMembershipCheck {
 
     private static final Duration LOOK_LATER = Duration.ofSeconds(10);
 

@@ -7,7 +7,7 @@ import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
-import io.convoy.provision.NodeDirectory;
+import io.convoy.provision.PlatformNodeDirectory;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.Socket;
@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
  * the new Kubernetes cluster.
  */
 @Singleton
-final class K8ssandraNodes implements NodeDirectory {
+final class K8ssandraNodes implements PlatformNodeDirectory {
 
     private static final Logger LOG = Logger.getLogger(K8ssandraNodes.class);
     private static final int NATIVE_PORT = 9042;
@@ -36,7 +36,7 @@ final class K8ssandraNodes implements NodeDirectory {
     }
 
     @Override
-    public List<Endpoint> endpoints(Cluster cluster) {
+    public List<Endpoint> findEndpoints(Cluster cluster) {
         return ask(cluster, side -> side.cluster().stream()
                         .flatMap(found -> found.datacenters().stream())
                         .flatMap(datacenter -> side.pods(datacenter).stream())
@@ -45,7 +45,7 @@ final class K8ssandraNodes implements NodeDirectory {
     }
 
     @Override
-    public Optional<String> login(Cluster cluster) {
+    public Optional<String> findLogin(Cluster cluster) {
         return ask(
                         cluster,
                         side -> side
@@ -58,7 +58,7 @@ final class K8ssandraNodes implements NodeDirectory {
     }
 
     @Override
-    public Optional<Socket> forward(Cluster cluster, String address, int port) throws IOException {
+    public Optional<Socket> forwardPort(Cluster cluster, String address, int port) throws IOException {
         record Pod(KubernetesApi api, String namespace, String name) {}
         Optional<Pod> found = ask(cluster, side -> side.cluster().stream()
                         .flatMap(resource -> resource.datacenters().stream())

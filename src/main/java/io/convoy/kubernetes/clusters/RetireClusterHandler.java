@@ -10,7 +10,7 @@ import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
-import io.convoy.provision.DiscardGuard;
+import io.convoy.provision.NodeDeletionGuard;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,9 +25,9 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     private final KubernetesClusters clusters;
-    private final DiscardGuard guard;
+    private final NodeDeletionGuard guard;
 
-    RetireClusterHandler(KubernetesClusters clusters, DiscardGuard guard) {
+    RetireClusterHandler(KubernetesClusters clusters, NodeDeletionGuard guard) {
         this.clusters = clusters;
         this.guard = guard;
     }
@@ -48,7 +48,7 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
             return step.nodes().entrySet().stream()
                     .map(datacenter ->
                             new RetireNodes(datacenter.getKey(), "cassandra", step.version(), datacenter.getValue()))
-                    .flatMap(nodes -> guard.objection(nodes, context).stream())
+                    .flatMap(nodes -> guard.checkStep(nodes, context).stream())
                     .findFirst()
                     .orElseGet(() -> {
                         side.api()

@@ -32,19 +32,19 @@ final class AftercareSteps {
             }
             if (cluster.hasOwnReaper()) {
                 steps.add(step("await-reaper", "Wait until Reaper runs on the new side", new AwaitReaper())
-                        .because("Without repairs deleted rows come back after gc_grace_seconds."));
+                        .withReason("Without repairs deleted rows come back after gc_grace_seconds."));
             }
             if (cluster.datacenters().stream()
                     .anyMatch(datacenter -> datacenter.metricsPort().isPresent())) {
                 steps.add(step("scrape-metrics", "Ask the new pods for their metrics", new ScrapeMetrics())
-                        .because("No alert fires for a node that has no metrics."));
+                        .withReason("No alert fires for a node that has no metrics."));
             }
         });
         List<Release> releases = releases(move);
         if (!releases.isEmpty()) {
             steps.add(
                     step("report-releases", "List the Helm releases of the old side", new ReportReleases(releases))
-                            .because(
+                            .withReason(
                                     "An upgrade of a release that is left creates its resources anew. Convoy uninstalls none."));
         }
         return steps;
@@ -52,8 +52,8 @@ final class AftercareSteps {
 
     private static StepDraft backUp(String datacenter) {
         return step("back-up-" + datacenter, "Back " + datacenter + " up with Medusa", new BackUpDatacenter(datacenter))
-                .because("Backups of the old datacenters cannot be restored under this name.")
-                .within(LONGEST_BACKUP);
+                .withReason("Backups of the old datacenters cannot be restored under this name.")
+                .withTimeLimit(LONGEST_BACKUP);
     }
 
     private static List<Release> releases(KubernetesMove move) {

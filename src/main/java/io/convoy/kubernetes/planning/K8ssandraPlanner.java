@@ -81,12 +81,12 @@ final class K8ssandraPlanner implements Planner {
                 findings,
                 sketch.facts(),
                 sketch.datacenters(),
-                sketch.prepare(),
-                sketch.start(),
-                sketch.detach(),
-                sketch.retire(),
-                sketch.aftercare(),
-                sketch.filler());
+                sketch.prepareSteps(),
+                sketch.startSteps(),
+                sketch.detachSteps(),
+                sketch.retireSteps(),
+                sketch.aftercareSteps(),
+                sketch.rebuildPlanner());
     }
 
     /**

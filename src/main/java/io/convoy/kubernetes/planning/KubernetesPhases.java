@@ -118,7 +118,7 @@ final class KubernetesPhases {
                         "Check both Kubernetes clusters",
                         new CheckKubernetes(),
                         MOMENT)
-                .because("A permission, an operator or a storage class that is missing would stop the run halfway.")
+                .withReason("A permission, an operator or a storage class that is missing would stop the run halfway.")
                 .notUndone("This step changes nothing."));
         List<String> unprotected = unprotected();
         if (!unprotected.isEmpty()) {
@@ -128,7 +128,7 @@ final class KubernetesPhases {
                             "Protect the volumes of " + String.join(", ", unprotected),
                             new KeepVolumes(unprotected, true),
                             MOMENT)
-                    .because("By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
+                    .withReason("By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
                             + " back is lost.")
                     .undoneBy(new KeepVolumes(unprotected, false), "The annotation is removed again."));
         }
@@ -138,7 +138,7 @@ final class KubernetesPhases {
                         "Pause the operators of the old side",
                         new PauseOperators(operators()),
                         MOMENT.multipliedBy(3))
-                .because(
+                .withReason(
                         "The old operator knows only its own datacenters, and takes every other one out of system_auth."
                                 + " Nobody could log in to the new nodes.")
                 .undoneBy(
@@ -165,7 +165,7 @@ final class KubernetesPhases {
                 move.old().map(K8ssandraCluster::otherSecrets).orElse(List.of()));
         return List.of(
                 StepDraft.of(PROVISION, "copy-secrets", "Copy the secrets that the cluster uses", secrets, MOMENT)
-                        .because("Both sides share one table of roles. With another superuser's secret the new operator"
+                        .withReason("Both sides share one table of roles. With another superuser's secret the new operator"
                                 + " would change the roles of the running cluster.")
                         .undoneBy(new DeleteSecrets(secrets.all()), "Only copies that Convoy made are deleted."),
                 StepDraft.of(
@@ -175,7 +175,7 @@ final class KubernetesPhases {
                                 new ApplyCluster(
                                         move.manifest().map(Resource::tree).orElse(java.util.Map.of()), move.changes()),
                                 A_POD.multipliedBy(nodes))
-                        .because("Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
+                        .withReason("Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
                                 + " datacenters in externalDatacenters, so that its operator leaves them their replicas"
                                 + " of system_auth. The operator fills no datacenter that is the first of its cluster;"
                                 + " Convoy does that later.")
@@ -193,7 +193,7 @@ final class KubernetesPhases {
                         "Remove the old datacenters from " + name,
                         new DetachCluster(name),
                         MOMENT)
-                .because("As long as externalDatacenters names " + String.join(" and ", move.sources())
+                .withReason("As long as externalDatacenters names " + String.join(" and ", move.sources())
                         + ", the new operator gives " + (move.sources().size() == 1 ? "it" : "them") + " back "
                         + (move.sources().size() == 1 ? "its" : "their")
                         + " replicas of system_auth after every change.")
@@ -215,7 +215,7 @@ final class KubernetesPhases {
                                 "Mark the old K8ssandraCluster " + name + " for deletion",
                                 new RetireCluster(name, version, move.nodes()),
                                 MOMENT)
-                        .because("Its operators are still paused, so the deletion waits for them. When they run again,"
+                        .withReason("Its operators are still paused, so the deletion waits for them. When they run again,"
                                 + " it is the first thing that they see; otherwise they would start the nodes"
                                 + " anew, with outdated rows.")
                         .notUndone(GONE),
@@ -225,7 +225,7 @@ final class KubernetesPhases {
                                 "Let the operators of the old side run again",
                                 new ResumeOperators(operators()),
                                 MOMENT.multipliedBy(3))
-                        .because("Only they can remove what they have made: a deletion waits for their finalizers.")
+                        .withReason("Only they can remove what they have made: a deletion waits for their finalizers.")
                         .notUndone(GONE),
                 StepDraft.of(
                                 RETIREMENT,
@@ -233,9 +233,9 @@ final class KubernetesPhases {
                                 "Wait until nothing is left of " + name,
                                 new ClearCluster(name, datacenters),
                                 A_POD)
-                        .because("The volumes were protected at the beginning. Their data is outdated now, and costs"
+                        .withReason("The volumes were protected at the beginning. Their data is outdated now, and costs"
                                 + " money.")
                         .notUndone(GONE)
-                        .within(Duration.ofDays(7)));
+                        .withTimeLimit(Duration.ofDays(7)));
     }
 }

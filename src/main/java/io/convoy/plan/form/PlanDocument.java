@@ -28,34 +28,34 @@ public record PlanDocument(
         PlanPhases phases,
         List<Chapter> chapters,
         List<StepText> rollback,
-        List<String> felt,
-        List<String> beyond) {
+        List<String> clientImpacts,
+        List<String> residualRisks) {
 
     /** One phase of the plan, with its steps in groups. */
-    public record Chapter(PlanPhases.Phase phase, List<Alike> groups) {
+    public record Chapter(PlanPhases.Phase phase, List<StepGroup> groups) {
         public Chapter {
             groups = List.copyOf(groups);
         }
     }
 
     /** A group of consecutive steps that have the same kind and the same reason. */
-    public record Alike(List<StepText> steps) {
+    public record StepGroup(List<StepText> steps) {
 
         /** The largest group whose steps are all shown in full. */
-        private static final int FEW = 4;
+        private static final int MAX_DETAILED_STEPS = 4;
 
-        public Alike {
+        public StepGroup {
             steps = List.copyOf(steps);
         }
 
         /** Returns the steps to show in full: all steps of a small group, or the first step of a large one. */
-        public List<StepText> whole() {
-            return steps.size() <= FEW ? steps : steps.subList(0, 1);
+        public List<StepText> detailedSteps() {
+            return steps.size() <= MAX_DETAILED_STEPS ? steps : steps.subList(0, 1);
         }
 
         /** Returns the remaining steps, which are shown on one line each. */
-        public List<StepText> folded() {
-            return steps.subList(whole().size(), steps.size());
+        public List<StepText> summarisedSteps() {
+            return steps.subList(detailedSteps().size(), steps.size());
         }
     }
 
@@ -71,7 +71,7 @@ public record PlanDocument(
             PlannedStep planned,
             String result,
             Optional<String> command,
-            Optional<String> undone,
+            Optional<String> undoResult,
             String undoNote,
             Optional<String> undoCommand) {
 
@@ -80,14 +80,14 @@ public record PlanDocument(
             return new StepText(
                     step,
                     StepDescriptions.describeResult(step.apply()),
-                    command(step.apply(), step.id(), cluster),
+                    manualCommandOf(step.apply(), step.id(), cluster),
                     undo.map(StepDescriptions::describeResult),
                     step.undo().why(),
-                    undo.flatMap(back -> command(back, step.id(), cluster)));
+                    undo.flatMap(undoStep -> manualCommandOf(undoStep, step.id(), cluster)));
         }
 
-        private static Optional<String> command(Step step, StepId id, ClusterName cluster) {
-            return step.asksPerson()
+        private static Optional<String> manualCommandOf(Step step, StepId id, ClusterName cluster) {
+            return step.waitsForOperator()
                     ? Optional.of("./convoy answer " + cluster + " " + id)
                     : StepDescriptions.findManualCommand(step);
         }
@@ -100,70 +100,70 @@ public record PlanDocument(
     public PlanDocument {
         chapters = List.copyOf(chapters);
         rollback = List.copyOf(rollback);
-        felt = List.copyOf(felt);
-        beyond = List.copyOf(beyond);
+        clientImpacts = List.copyOf(clientImpacts);
+        residualRisks = List.copyOf(residualRisks);
     }
 
     public static PlanDocument of(ChangePlan plan) {
         PlanPhases phases = PlanPhases.of(plan);
         return new PlanDocument(
                 plan,
-                PlanForm.digest(plan),
+                PlanSerializer.digestOf(plan),
                 phases,
                 phases.all().stream()
-                        .map(phase -> new Chapter(phase, alike(phase.steps(), plan.cluster())))
+                        .map(phase -> new Chapter(phase, groupSimilarSteps(phase.steps(), plan.cluster())))
                         .toList(),
-                undone(plan),
-                told(plan, StepDescriptions::findClientImpact),
-                told(plan, StepDescriptions::findResidualRisk));
+                listRollbackSteps(plan),
+                collectDistinctNotes(plan, StepDescriptions::findClientImpact),
+                collectDistinctNotes(plan, StepDescriptions::findResidualRisk));
     }
 
     /** Returns how long the plan is expected to wait for operators. */
-    public Duration ofPeople() {
-        return plan.expectedOfPeople();
+    public Duration expectedOperatorWait() {
+        return plan.expectedOperatorWait();
     }
 
-    private static List<Alike> alike(List<PlannedStep> steps, ClusterName cluster) {
-        List<Alike> groups = new ArrayList<>();
-        List<PlannedStep> open = new ArrayList<>();
+    private static List<StepGroup> groupSimilarSteps(List<PlannedStep> steps, ClusterName cluster) {
+        List<StepGroup> groups = new ArrayList<>();
+        List<PlannedStep> currentGroup = new ArrayList<>();
         for (PlannedStep step : steps) {
-            if (!open.isEmpty() && !isAlike(open.get(open.size() - 1), step)) {
-                groups.add(group(open, cluster));
-                open.clear();
+            if (!currentGroup.isEmpty() && !areSimilar(currentGroup.get(currentGroup.size() - 1), step)) {
+                groups.add(toStepGroup(currentGroup, cluster));
+                currentGroup.clear();
             }
-            open.add(step);
+            currentGroup.add(step);
         }
-        if (!open.isEmpty()) {
-            groups.add(group(open, cluster));
+        if (!currentGroup.isEmpty()) {
+            groups.add(toStepGroup(currentGroup, cluster));
         }
         return groups;
     }
 
-    private static Alike group(List<PlannedStep> steps, ClusterName cluster) {
-        return new Alike(steps.stream().map(step -> StepText.of(step, cluster)).toList());
+    private static StepGroup toStepGroup(List<PlannedStep> steps, ClusterName cluster) {
+        return new StepGroup(steps.stream().map(step -> StepText.of(step, cluster)).toList());
     }
 
-    private static boolean isAlike(PlannedStep one, PlannedStep other) {
-        return one.apply().tag().equals(other.apply().tag())
-                && one.why().equals(other.why())
-                && one.undo().step().isPresent() == other.undo().step().isPresent();
+    private static boolean areSimilar(PlannedStep first, PlannedStep second) {
+        return first.apply().tag().equals(second.apply().tag())
+                && first.why().equals(second.why())
+                && first.undo().step().isPresent() == second.undo().step().isPresent();
     }
 
-    private static List<StepText> undone(ChangePlan plan) {
-        Optional<StepId> noReturn = plan.pointOfNoReturn();
-        List<StepText> undone = new ArrayList<>(plan.steps().stream()
-                .takeWhile(step -> !noReturn.equals(Optional.of(step.id())))
+    private static List<StepText> listRollbackSteps(ChangePlan plan) {
+        Optional<StepId> pointOfNoReturn = plan.pointOfNoReturn();
+        List<StepText> rollbackSteps = new ArrayList<>(plan.steps().stream()
+                .takeWhile(step -> !pointOfNoReturn.equals(Optional.of(step.id())))
                 .filter(step -> step.undo().step().isPresent())
                 .map(step -> StepText.of(step, plan.cluster()))
                 .toList());
-        Collections.reverse(undone);
-        return undone;
+        Collections.reverse(rollbackSteps);
+        return rollbackSteps;
     }
 
-    private static List<String> told(ChangePlan plan, Function<Step, Optional<String>> question) {
+    private static List<String> collectDistinctNotes(ChangePlan plan, Function<Step, Optional<String>> noteOfStep) {
         return plan.steps().stream()
                 .map(PlannedStep::apply)
-                .map(question)
+                .map(noteOfStep)
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();

@@ -25,7 +25,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
 import io.convoy.plan.model.Step;
-import io.convoy.plan.model.StepFamily;
+import io.convoy.plan.model.StepTypes;
 import java.io.IOException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -38,13 +38,13 @@ final class PlanMapper {
      * The size limit for YAML input. A plan for a thousand nodes has several megabytes, and SnakeYAML's default limit
      * is 3 MB.
      */
-    private static final int LARGEST_DOCUMENT = 64 * 1024 * 1024;
+    private static final int MAX_DOCUMENT_CODE_POINTS = 64 * 1024 * 1024;
 
-    static final ObjectMapper JSON = configured(JsonMapper.builder())
+    static final ObjectMapper JSON = configure(JsonMapper.builder())
             .enable(SerializationFeature.INDENT_OUTPUT)
             .build();
     static final ObjectMapper YAML =
-            configured(YAMLMapper.builder(yamlFactory())).build();
+            configure(YAMLMapper.builder(yamlFactory())).build();
 
     private PlanMapper() {}
 
@@ -52,9 +52,9 @@ final class PlanMapper {
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "step")
     private interface TaggedStep {}
 
-    private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> B configured(B builder) {
-        StepFamily.variants().forEach(variant -> builder.registerSubtypes(new NamedType(variant, Step.tagOf(variant))));
-        return builder.addModules(new Jdk8Module(), new JavaTimeModule(), words())
+    private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> B configure(B builder) {
+        StepTypes.allTypes().forEach(variant -> builder.registerSubtypes(new NamedType(variant, Step.tagOf(variant))));
+        return builder.addModules(new Jdk8Module(), new JavaTimeModule(), stringValueModule())
                 .addMixIn(Step.class, TaggedStep.class)
                 .defaultPropertyInclusion(
                         JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
@@ -67,10 +67,10 @@ final class PlanMapper {
 
     private static YAMLFactory yamlFactory() {
         LoaderOptions limits = new LoaderOptions();
-        limits.setCodePointLimit(LARGEST_DOCUMENT);
+        limits.setCodePointLimit(MAX_DOCUMENT_CODE_POINTS);
         return YAMLFactory.builder()
                 .loaderOptions(limits)
-                .stringQuotingChecker(new Numbers())
+                .stringQuotingChecker(new NumberQuotingChecker())
                 .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
                 .disable(YAMLGenerator.Feature.SPLIT_LINES)
                 .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
@@ -83,7 +83,7 @@ final class PlanMapper {
      * Quotes every string that would be parsed back as a number, such as {@code 1e3}. Jackson itself recognises only
      * plain numbers.
      */
-    private static final class Numbers extends StringQuotingChecker.Default {
+    private static final class NumberQuotingChecker extends StringQuotingChecker.Default {
 
         private static final long serialVersionUID = 1;
         private static final Pattern NUMBER = Pattern.compile(
@@ -95,32 +95,32 @@ final class PlanMapper {
         }
     }
 
-    private static SimpleModule words() {
+    private static SimpleModule stringValueModule() {
         SimpleModule module = new SimpleModule("words");
-        word(module, ClusterName.class, ClusterName::new);
-        word(module, StepId.class, StepId::new);
-        word(module, SecretReference.class, SecretReference::new);
+        registerStringValue(module, ClusterName.class, ClusterName::new);
+        registerStringValue(module, StepId.class, StepId::new);
+        registerStringValue(module, SecretReference.class, SecretReference::new);
         return module;
     }
 
-    private static <T> void word(SimpleModule module, Class<T> type, Function<String, T> reader) {
+    private static <T> void registerStringValue(SimpleModule module, Class<T> type, Function<String, T> factory) {
         module.addSerializer(type, ToStringSerializer.instance);
-        module.addDeserializer(type, new WordReader<>(type, reader));
+        module.addDeserializer(type, new StringValueDeserializer<>(type, factory));
     }
 
     /** Deserialises a value type that is written as a single string. */
-    private static final class WordReader<T> extends StdDeserializer<T> {
+    private static final class StringValueDeserializer<T> extends StdDeserializer<T> {
 
-        private final transient Function<String, T> reader;
+        private final transient Function<String, T> factory;
 
-        WordReader(Class<T> type, Function<String, T> reader) {
+        StringValueDeserializer(Class<T> type, Function<String, T> factory) {
             super(type);
-            this.reader = reader;
+            this.factory = factory;
         }
 
         @Override
         public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            return reader.apply(parser.getValueAsString());
+            return factory.apply(parser.getValueAsString());
         }
     }
 }

@@ -27,28 +27,28 @@ public final class PlanMarkdown {
     }
 
     /** Returns GitHub-flavoured Markdown with Mermaid diagrams. The same plan always produces the same bytes. */
-    public static String of(ChangePlan plan) {
+    public static String render(ChangePlan plan) {
         PlanMarkdown markdown = new PlanMarkdown(plan);
-        markdown.head();
-        markdown.overview();
-        markdown.findings();
-        markdown.steps();
-        markdown.rollback();
-        markdown.clients();
-        markdown.beyond();
-        markdown.facts();
+        markdown.writeHeader();
+        markdown.writeOverview();
+        markdown.writeFindings();
+        markdown.writeSteps();
+        markdown.writeRollback();
+        markdown.writeClientImpacts();
+        markdown.writeResidualRisks();
+        markdown.writeFacts();
         return markdown.page.toString();
     }
 
-    private void head() {
+    private void writeHeader() {
         Digest digest = document.digest();
-        line("# Change plan: " + plan.cluster());
+        writeParagraph("# Change plan: " + plan.cluster());
         plan.findings().stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .forEach(blocker -> line(
+                .forEach(blocker -> writeParagraph(
                         "⛔ **Blocked**: " + blocker.subject() + ": " + blocker.message() + " " + blocker.remedy()));
-        line(plan.summary());
-        table(
+        writeParagraph(plan.summary());
+        writeTable(
                 List.of("", ""),
                 List.of(
                         List.of("fleet", plan.fleet()),
@@ -57,77 +57,77 @@ public final class PlanMarkdown {
                         List.of(
                                 "steps",
                                 plan.steps().size() + " in " + phases.all().size() + " phases"),
-                        List.of("expected to take", expected()),
-                        List.of("point of no return", pointOfNoReturn()),
-                        List.of("state", state()),
+                        List.of("expected to take", describeExpectedDuration()),
+                        List.of("point of no return", describePointOfNoReturn()),
+                        List.of("state", describeState()),
                         List.of("digest", "`" + digest + "`")));
-        line(
+        writeParagraph(
                 plan.isBlocked()
                         ? "This plan cannot be approved: fix the blockers, then plan again."
                         : "To approve this plan: `./convoy approve " + plan.cluster() + " --digest " + digest + "`");
         if (!plan.steps().isEmpty()) {
-            line(phases.picture());
+            writeParagraph(phases.toMermaid());
         }
     }
 
-    private String expected() {
-        Duration people = plan.expectedOfPeople();
-        return told(plan.expected().minus(people), people);
+    private String describeExpectedDuration() {
+        Duration operatorWait = plan.expectedOperatorWait();
+        return describeDuration(plan.expected().minus(operatorWait), operatorWait);
     }
 
-    private static String told(PlanPhases.Rollback back) {
-        return told(back.machines(), back.people());
+    private static String describeDuration(PlanPhases.RollbackEstimate estimate) {
+        return describeDuration(estimate.workTime(), estimate.operatorWait());
     }
 
-    private static String told(Duration machines, Duration people) {
-        return people.isZero()
-                ? DurationText.format(machines)
-                : DurationText.format(machines.plus(people)) + ": " + DurationText.format(machines) + " of work, "
-                        + DurationText.format(people) + " waiting for people";
+    private static String describeDuration(Duration workTime, Duration operatorWait) {
+        return operatorWait.isZero()
+                ? DurationText.format(workTime)
+                : DurationText.format(workTime.plus(operatorWait)) + ": " + DurationText.format(workTime) + " of work, "
+                        + DurationText.format(operatorWait) + " waiting for people";
     }
 
-    private String pointOfNoReturn() {
+    private String describePointOfNoReturn() {
         return plan.pointOfNoReturn()
                 .map(id -> "`" + id + "`, after about " + DurationText.format(phases.expectedBefore(id)))
                 .orElse("none: every step can be rolled back");
     }
 
-    private String state() {
-        long blockers = count(Finding.Severity.BLOCKER);
-        long warnings = count(Finding.Severity.WARNING);
+    private String describeState() {
+        long blockers = countFindings(Finding.Severity.BLOCKER);
+        long warnings = countFindings(Finding.Severity.WARNING);
         return (blockers == 0 ? "can be approved" : "**blocked** by " + Plurals.format(blockers, "finding")) + ", "
                 + Plurals.format(warnings, "warning");
     }
 
-    private long count(Finding.Severity severity) {
+    private long countFindings(Finding.Severity severity) {
         return plan.findings().stream()
                 .filter(finding -> finding.severity() == severity)
                 .count();
     }
 
-    private void overview() {
-        plan.overview().ifPresent(drawn -> {
-            line("## Before and after");
-            OverviewChapter.of(drawn).forEach(this::line);
-            line("Who uses the cluster now: `./convoy review " + plan.cluster() + "` shows it.");
+    private void writeOverview() {
+        plan.overview().ifPresent(overview -> {
+            writeParagraph("## Before and after");
+            OverviewMarkdown.render(overview).forEach(this::writeParagraph);
+            writeParagraph("Who uses the cluster now: `./convoy review " + plan.cluster() + "` shows it.");
         });
     }
 
-    private void findings() {
-        line("## Findings");
+    private void writeFindings() {
+        writeParagraph("## Findings");
         if (plan.findings().isEmpty()) {
-            line("None.");
+            writeParagraph("None.");
             return;
         }
-        table(
+        writeTable(
                 List.of("", "Subject", "Finding", "What to do"),
                 plan.findings().stream()
                         .map(finding -> List.of(
-                                mark(finding.severity()), finding.subject(), finding.message(), finding.remedy()))
+                                severityLabel(finding.severity()), finding.subject(), finding.message(), finding.remedy()))
                         .toList());
     }
 
-    private static String mark(Finding.Severity severity) {
+    private static String severityLabel(Finding.Severity severity) {
         return switch (severity) {
             case NOTE -> "note";
             case WARNING -> "⚠ warning";
@@ -135,71 +135,71 @@ public final class PlanMarkdown {
         };
     }
 
-    private void steps() {
-        line("## Steps");
+    private void writeSteps() {
+        writeParagraph("## Steps");
         for (PlanDocument.Chapter chapter : document.chapters()) {
-            line("### " + chapter.phase().number() + ". " + chapter.phase().heading());
-            StepChapter.of(chapter.groups()).forEach(this::line);
+            writeParagraph("### " + chapter.phase().number() + ". " + chapter.phase().heading());
+            PhaseStepsMarkdown.render(chapter.groups()).forEach(this::writeParagraph);
         }
     }
 
-    private void rollback() {
-        line("## Rollback");
+    private void writeRollback() {
+        writeParagraph("## Rollback");
         if (document.rollback().isEmpty()) {
-            line("No step of this plan needs undoing.");
+            writeParagraph("No step of this plan needs undoing.");
             return;
         }
-        line("A rollback undoes every step that was started, in this order"
+        writeParagraph("A rollback undoes every step that was started, in this order"
                 + plan.pointOfNoReturn()
                         .map(id -> ". After `" + id + "` no rollback is possible.")
                         .orElse("."));
-        line("How long it takes depends on how far the plan was carried out; each step is expected to take as long"
+        writeParagraph("How long it takes depends on how far the plan was carried out; each step is expected to take as long"
                 + " to undo as to do:");
-        table(
+        writeTable(
                 List.of("From phase", "Takes about"),
-                phases.rollbacks().stream()
-                        .map(back -> List.of(
-                                back.phase().number() + ". " + back.phase().heading(), told(back)))
+                phases.estimateRollbacks().stream()
+                        .map(estimate -> List.of(
+                                estimate.phase().number() + ". " + estimate.phase().heading(), describeDuration(estimate)))
                         .toList());
         List<List<String>> rows = new ArrayList<>();
         for (PlanDocument.StepText step : document.rollback()) {
             rows.add(List.of(
                     String.valueOf(rows.size() + 1),
                     "`" + step.id() + "`",
-                    step.undone().orElseThrow(),
+                    step.undoResult().orElseThrow(),
                     step.undoNote()));
         }
-        table(List.of("", "Undoes", "Result", "Note"), rows);
+        writeTable(List.of("", "Undoes", "Result", "Note"), rows);
     }
 
-    private void clients() {
-        line("## Effects on clients");
-        bullets(document.felt(), "Nothing.");
+    private void writeClientImpacts() {
+        writeParagraph("## Effects on clients");
+        writeBullets(document.clientImpacts(), "Nothing.");
     }
 
-    private void beyond() {
-        line("## What this plan does not protect against");
-        bullets(document.beyond(), "Nothing known.");
+    private void writeResidualRisks() {
+        writeParagraph("## What this plan does not protect against");
+        writeBullets(document.residualRisks(), "Nothing known.");
     }
 
-    private void bullets(List<String> answers, String otherwise) {
-        line(
-                answers.isEmpty()
-                        ? otherwise
-                        : answers.stream().map(answer -> "- " + answer).collect(Collectors.joining("\n")));
+    private void writeBullets(List<String> items, String fallback) {
+        writeParagraph(
+                items.isEmpty()
+                        ? fallback
+                        : items.stream().map(item -> "- " + item).collect(Collectors.joining("\n")));
     }
 
-    private void facts() {
-        line("## Facts this plan relies on");
-        line("Convoy compares them with the cluster when the plan is approved and when its run starts.");
-        table(
+    private void writeFacts() {
+        writeParagraph("## Facts this plan relies on");
+        writeParagraph("Convoy compares them with the cluster when the plan is approved and when its run starts.");
+        writeTable(
                 List.of("Fact", "Value", "If it changes"),
                 plan.facts().stream()
-                        .map(fact -> List.of("`" + fact.name() + "`", fact.value(), consequence(fact.weight())))
+                        .map(fact -> List.of("`" + fact.name() + "`", fact.value(), describeConsequence(fact.weight())))
                         .toList());
     }
 
-    private static String consequence(Fact.Weight weight) {
+    private static String describeConsequence(Fact.Weight weight) {
         return switch (weight) {
             case INFORMATIVE -> "still safe";
             case REVIEW -> "review again";
@@ -207,23 +207,23 @@ public final class PlanMarkdown {
         };
     }
 
-    private void table(List<String> heads, List<List<String>> rows) {
-        line(heads.stream().map(PlanMarkdown::cell).collect(Collectors.joining("|", "|", "|"))
+    private void writeTable(List<String> headers, List<List<String>> rows) {
+        writeParagraph(headers.stream().map(PlanMarkdown::formatCell).collect(Collectors.joining("|", "|", "|"))
                 + "\n"
-                + "|---".repeat(heads.size())
+                + "|---".repeat(headers.size())
                 + "|\n"
-                + rows.stream().map(PlanMarkdown::row).collect(Collectors.joining("\n")));
+                + rows.stream().map(PlanMarkdown::formatRow).collect(Collectors.joining("\n")));
     }
 
-    private static String row(List<String> cells) {
-        return cells.stream().map(PlanMarkdown::cell).collect(Collectors.joining("|", "|", "|"));
+    private static String formatRow(List<String> cells) {
+        return cells.stream().map(PlanMarkdown::formatCell).collect(Collectors.joining("|", "|", "|"));
     }
 
-    private static String cell(String text) {
+    private static String formatCell(String text) {
         return " " + text.replace("|", "\\|").replace("\n", " ") + " ";
     }
 
-    private void line(String text) {
+    private void writeParagraph(String text) {
         page.append(page.length() == 0 ? "" : "\n").append(text).append('\n');
     }
 }

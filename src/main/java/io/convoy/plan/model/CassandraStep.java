@@ -73,7 +73,7 @@ public sealed interface CassandraStep extends Step {
      */
     record CheckOwnership(String datacenter, int replicas) implements CassandraStep {
         @Override
-        public boolean takesAnswer() {
+        public boolean acceptsConfirmation() {
             return true;
         }
     }
@@ -90,7 +90,7 @@ public sealed interface CassandraStep extends Step {
     /** Checks that every node has a seed that is still in the ring. An operator can accept nodes without one. */
     record CheckSeeds() implements CassandraStep {
         @Override
-        public boolean takesAnswer() {
+        public boolean acceptsConfirmation() {
             return true;
         }
     }
@@ -190,7 +190,7 @@ public sealed interface CassandraStep extends Step {
         }
 
         @Override
-        public boolean takesAnswer() {
+        public boolean acceptsConfirmation() {
             return true;
         }
     }
@@ -259,7 +259,7 @@ public sealed interface CassandraStep extends Step {
      */
     record DecommissionNode(String address, String datacenter, boolean force) implements CassandraStep {
         @Override
-        public boolean interruptible() {
+        public boolean canBeInterrupted() {
             return false;
         }
     }

@@ -42,29 +42,29 @@ public record ChangePlan(
         findings = List.copyOf(findings);
         facts = List.copyOf(facts);
         steps = List.copyOf(steps);
-        long ids = steps.stream().map(PlannedStep::id).distinct().count();
-        if (ids != steps.size()) {
+        long distinctIds = steps.stream().map(PlannedStep::id).distinct().count();
+        if (distinctIds != steps.size()) {
             throw new IllegalArgumentException("Two steps of the plan for " + cluster + " have the same id");
         }
     }
 
     /** Returns a copy with the given overview. */
-    public ChangePlan with(Overview drawn) {
-        return new ChangePlan(fleet, cluster, strategy, summary, findings, facts, steps, Optional.of(drawn));
+    public ChangePlan withOverview(Overview newOverview) {
+        return new ChangePlan(fleet, cluster, strategy, summary, findings, facts, steps, Optional.of(newOverview));
     }
 
     /** Returns a copy with additional findings appended. */
-    public ChangePlan with(List<Finding> further) {
-        List<Finding> all = new ArrayList<>(findings);
-        all.addAll(further);
-        return new ChangePlan(fleet, cluster, strategy, summary, all, facts, steps, overview);
+    public ChangePlan withFindings(List<Finding> additional) {
+        List<Finding> combined = new ArrayList<>(findings);
+        combined.addAll(additional);
+        return new ChangePlan(fleet, cluster, strategy, summary, combined, facts, steps, overview);
     }
 
     /** Returns a copy with additional facts appended. */
-    public ChangePlan withFacts(List<Fact> further) {
-        List<Fact> all = new ArrayList<>(facts);
-        all.addAll(further);
-        return new ChangePlan(fleet, cluster, strategy, summary, findings, all, steps, overview);
+    public ChangePlan withFacts(List<Fact> additional) {
+        List<Fact> combined = new ArrayList<>(facts);
+        combined.addAll(additional);
+        return new ChangePlan(fleet, cluster, strategy, summary, findings, combined, steps, overview);
     }
 
     /** Returns the sum of the steps' expected durations. */
@@ -73,9 +73,9 @@ public record ChangePlan(
     }
 
     /** Returns the part of the expected duration that is spent waiting for operators. */
-    public Duration expectedOfPeople() {
+    public Duration expectedOperatorWait() {
         return steps.stream()
-                .filter(step -> step.apply().asksPerson())
+                .filter(step -> step.apply().waitsForOperator())
                 .map(PlannedStep::expected)
                 .reduce(Duration.ZERO, Duration::plus);
     }

@@ -14,7 +14,7 @@ public sealed interface GeneralStep extends Step {
     /** Waits until an operator answers the question with yes ({@code POST /runs/{id}/steps/{stepId}/confirmation}). */
     record Gate(String question) implements GeneralStep {
         @Override
-        public boolean asksPerson() {
+        public boolean waitsForOperator() {
             return true;
         }
     }
@@ -30,7 +30,7 @@ public sealed interface GeneralStep extends Step {
     /** Waits until an operator confirms that the run can no longer be rolled back after this step. */
     record PointOfNoReturn(String statement) implements GeneralStep {
         @Override
-        public boolean asksPerson() {
+        public boolean waitsForOperator() {
             return true;
         }
     }
@@ -50,11 +50,11 @@ public sealed interface GeneralStep extends Step {
             implements GeneralStep {
         public ProvisionNodes {
             nodes = List.copyOf(nodes);
-            settings = sorted(settings);
+            settings = sortedCopy(settings);
             nodeSettings = nodeSettings.filter(byNode -> !byNode.isEmpty()).map(byNode -> {
                 Map<String, Map<String, String>> copy = new TreeMap<>(byNode);
-                copy.replaceAll((node, own) -> sorted(own));
-                return sorted(copy);
+                copy.replaceAll((node, overrides) -> sortedCopy(overrides));
+                return sortedCopy(copy);
             });
         }
 
@@ -90,7 +90,7 @@ public sealed interface GeneralStep extends Step {
             implements GeneralStep {
         public RetireNodes {
             nodes = List.copyOf(nodes);
-            ports = ports.filter(named -> !named.isEmpty()).map(GeneralStep::sorted);
+            ports = ports.filter(portsByName -> !portsByName.isEmpty()).map(GeneralStep::sortedCopy);
         }
 
         /** Creates a step that derives the nodes' ports from the inventory. */
@@ -100,7 +100,7 @@ public sealed interface GeneralStep extends Step {
     }
 
     /** Returns a copy sorted by key, because a plan's digest depends on the order of keys. */
-    private static <V> Map<String, V> sorted(Map<String, V> values) {
+    private static <V> Map<String, V> sortedCopy(Map<String, V> values) {
         return Collections.unmodifiableMap(new TreeMap<>(values));
     }
 

@@ -100,7 +100,7 @@ public sealed interface KafkaStep extends Step {
         }
 
         @Override
-        public boolean asksPerson() {
+        public boolean waitsForOperator() {
             return true;
         }
     }
@@ -149,7 +149,7 @@ public sealed interface KafkaStep extends Step {
         }
 
         @Override
-        public boolean interruptible() {
+        public boolean canBeInterrupted() {
             return false;
         }
     }
@@ -168,7 +168,7 @@ public sealed interface KafkaStep extends Step {
         }
 
         @Override
-        public boolean interruptible() {
+        public boolean canBeInterrupted() {
             return false;
         }
     }
@@ -197,7 +197,7 @@ public sealed interface KafkaStep extends Step {
         }
 
         @Override
-        public boolean interruptible() {
+        public boolean canBeInterrupted() {
             return false;
         }
     }
@@ -216,7 +216,7 @@ public sealed interface KafkaStep extends Step {
     /** Upgrades the KRaft quorum to {@code kraft.version} 1, so that its voters can be changed while it runs. */
     record UpgradeQuorum() implements KafkaStep {
         @Override
-        public boolean interruptible() {
+        public boolean canBeInterrupted() {
             return false;
         }
     }

@@ -85,7 +85,7 @@ public sealed interface KubernetesStep extends Step {
      */
     record ApplyCluster(Map<String, Object> manifest, List<String> changes) implements KubernetesStep {
         public ApplyCluster {
-            manifest = sorted(manifest);
+            manifest = sortedTree(manifest);
             changes = List.copyOf(changes);
         }
     }
@@ -173,7 +173,7 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /** Sorts the keys at every level, so that equal manifests serialise to equal text. */
-    private static Map<String, Object> sorted(Map<String, Object> tree) {
+    private static Map<String, Object> sortedTree(Map<String, Object> tree) {
         Map<String, Object> sorted = new TreeMap<>();
         tree.forEach((key, value) -> sorted.put(key, sortedValue(value)));
         return Collections.unmodifiableMap(sorted);
@@ -181,9 +181,9 @@ public sealed interface KubernetesStep extends Step {
 
     private static Object sortedValue(Object value) {
         if (value instanceof Map<?, ?> map) {
-            Map<String, Object> inner = new TreeMap<>();
-            map.forEach((key, each) -> inner.put(String.valueOf(key), each));
-            return sorted(inner);
+            Map<String, Object> nested = new TreeMap<>();
+            map.forEach((key, element) -> nested.put(String.valueOf(key), element));
+            return sortedTree(nested);
         }
         return value instanceof List<?> list
                 ? list.stream().map(KubernetesStep::sortedValue).toList()

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record Overview(List<Site> before, List<Site> after, List<Share> data) {
 
     /** Keyspaces or topics with at most 1/100 of the data are combined, because small ones come and go all day. */
-    private static final int SMALLEST_PART = 100;
+    private static final int MIN_SHARE_DIVISOR = 100;
 
     private static final String OTHERS = "all others";
 
@@ -47,19 +47,19 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
             return new Site(
                     datacenter.name(),
                     datacenter.provider() + " " + datacenter.region(),
-                    machines(datacenter),
+                    describeMachines(datacenter),
                     free.map(ByteSize::roundDownToPowerOfTwo).map(ByteSize::toString));
         }
 
-        private static String machines(Datacenter datacenter) {
-            Map<String, Long> types = datacenter
+        private static String describeMachines(Datacenter datacenter) {
+            Map<String, Long> countsBySize = datacenter
                     .nodeSizes()
                     .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-            long untold = datacenter.nodeCount()
-                    - types.values().stream().mapToLong(Long::longValue).sum();
+            long nodesWithoutSize = datacenter.nodeCount()
+                    - countsBySize.values().stream().mapToLong(Long::longValue).sum();
             return Stream.concat(
-                            types.entrySet().stream().map(type -> type.getValue() + " × " + type.getKey()),
-                            untold == 0 ? Stream.empty() : Stream.of(untold + (untold == 1 ? " node" : " nodes")))
+                            countsBySize.entrySet().stream().map(type -> type.getValue() + " × " + type.getKey()),
+                            nodesWithoutSize == 0 ? Stream.empty() : Stream.of(nodesWithoutSize + (nodesWithoutSize == 1 ? " node" : " nodes")))
                     .collect(Collectors.joining(", "));
         }
     }
@@ -85,16 +85,16 @@ public record Overview(List<Site> before, List<Site> after, List<Share> data) {
         List<Site> before = cluster.datacenters().stream()
                 .map(datacenter -> Site.of(datacenter, Optional.ofNullable(free.get(datacenter.name()))))
                 .toList();
-        Stream<Site> staying = before.stream().filter(site -> !replaced.contains(site.name()));
-        Stream<Site> coming = targets.stream().map(target -> Site.of(target.datacenter(), Optional.empty()));
-        return new Overview(before, Stream.concat(staying, coming).toList(), shares(data));
+        Stream<Site> remainingSites = before.stream().filter(site -> !replaced.contains(site.name()));
+        Stream<Site> newSites = targets.stream().map(target -> Site.of(target.datacenter(), Optional.empty()));
+        return new Overview(before, Stream.concat(remainingSites, newSites).toList(), computeShares(data));
     }
 
-    private static List<Share> shares(Map<String, ByteSize> data) {
-        long all = data.values().stream().mapToLong(ByteSize::bytes).sum();
+    private static List<Share> computeShares(Map<String, ByteSize> data) {
+        long totalBytes = data.values().stream().mapToLong(ByteSize::bytes).sum();
         Map<String, ByteSize> parts = new TreeMap<>();
         data.forEach(
-                (name, size) -> parts.merge(size.bytes() > all / SMALLEST_PART ? name : OTHERS, size, ByteSize::plus));
+                (name, size) -> parts.merge(size.bytes() > totalBytes / MIN_SHARE_DIVISOR ? name : OTHERS, size, ByteSize::plus));
         parts.replaceAll((name, size) -> size.roundUpToPowerOfTwo());
         return parts.entrySet().stream()
                 .filter(part -> part.getValue().bytes() > 0)

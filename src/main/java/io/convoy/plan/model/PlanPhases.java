@@ -36,21 +36,21 @@ public record PlanPhases(List<Phase> all) {
      * @param workTime the time in which Convoy is working
      * @param operatorWait the time spent waiting for operators
      */
-    public record Rollback(Phase phase, Duration machines, Duration people) {
+    public record RollbackEstimate(Phase phase, Duration workTime, Duration operatorWait) {
 
-        private Rollback after(Phase next) {
-            return new Rollback(next, machines.plus(undoing(next, false)), people.plus(undoing(next, true)));
+        private RollbackEstimate including(Phase nextPhase) {
+            return new RollbackEstimate(nextPhase, workTime.plus(estimateUndo(nextPhase, false)), operatorWait.plus(estimateUndo(nextPhase, true)));
         }
 
         /**
          * Estimates the time to undo a phase. It assumes that undoing a step takes as long as applying it, which has
          * not been measured.
          */
-        private static Duration undoing(Phase phase, boolean byPeople) {
+        private static Duration estimateUndo(Phase phase, boolean byOperator) {
             return phase.steps().stream()
                     .filter(step -> step.undo()
                             .step()
-                            .filter(undo -> undo.asksPerson() == byPeople)
+                            .filter(undo -> undo.waitsForOperator() == byOperator)
                             .isPresent())
                     .map(PlannedStep::expected)
                     .reduce(Duration.ZERO, Duration::plus);
@@ -58,38 +58,38 @@ public record PlanPhases(List<Phase> all) {
     }
 
     /** Returns a rollback estimate for each phase before the point of no return. */
-    public List<Rollback> rollbacks() {
-        List<Rollback> rollbacks = new ArrayList<>();
+    public List<RollbackEstimate> estimateRollbacks() {
+        List<RollbackEstimate> rollbacks = new ArrayList<>();
         for (Phase phase : all) {
             if (phase.isPointOfNoReturn()) {
                 break;
             }
-            Rollback before = rollbacks.isEmpty()
-                    ? new Rollback(phase, Duration.ZERO, Duration.ZERO)
+            RollbackEstimate previous = rollbacks.isEmpty()
+                    ? new RollbackEstimate(phase, Duration.ZERO, Duration.ZERO)
                     : rollbacks.get(rollbacks.size() - 1);
-            rollbacks.add(before.after(phase));
+            rollbacks.add(previous.including(phase));
         }
         return rollbacks;
     }
 
     public static PlanPhases of(ChangePlan plan) {
         List<Phase> phases = new ArrayList<>();
-        List<PlannedStep> open = new ArrayList<>();
+        List<PlannedStep> currentSteps = new ArrayList<>();
         for (PlannedStep step : plan.steps()) {
-            if (!open.isEmpty() && !open.get(0).phase().equals(step.phase())) {
-                phases.add(closed(phases, open));
-                open.clear();
+            if (!currentSteps.isEmpty() && !currentSteps.get(0).phase().equals(step.phase())) {
+                phases.add(toNextPhase(phases, currentSteps));
+                currentSteps.clear();
             }
-            open.add(step);
+            currentSteps.add(step);
         }
-        if (!open.isEmpty()) {
-            phases.add(closed(phases, open));
+        if (!currentSteps.isEmpty()) {
+            phases.add(toNextPhase(phases, currentSteps));
         }
         return new PlanPhases(List.copyOf(phases));
     }
 
-    private static Phase closed(List<Phase> before, List<PlannedStep> steps) {
-        return new Phase(before.size() + 1, steps.get(0).phase(), List.copyOf(steps));
+    private static Phase toNextPhase(List<Phase> earlierPhases, List<PlannedStep> steps) {
+        return new Phase(earlierPhases.size() + 1, steps.get(0).phase(), List.copyOf(steps));
     }
 
     /** Returns the expected duration of all steps before the given one. */
@@ -102,26 +102,26 @@ public record PlanPhases(List<Phase> all) {
     }
 
     /** Returns a Mermaid flow chart of the phases, with a different colour from the point of no return onwards. */
-    public String picture() {
+    public String toMermaid() {
         List<String> lines = new ArrayList<>(List.of("```mermaid", "flowchart LR"));
-        boolean goneBy = false;
+        boolean pastPointOfNoReturn = false;
         for (Phase phase : all) {
-            goneBy = goneBy || phase.isPointOfNoReturn();
-            lines.add("    " + box(phase) + (goneBy ? ":::final" : ":::back"));
+            pastPointOfNoReturn = pastPointOfNoReturn || phase.isPointOfNoReturn();
+            lines.add("    " + mermaidNode(phase) + (pastPointOfNoReturn ? ":::final" : ":::back"));
         }
-        lines.add("    " + chain());
+        lines.add("    " + mermaidEdges());
         lines.add("    classDef back fill:#e8f4ea,stroke:#3a7d44,color:#111");
         lines.add("    classDef final fill:#fbe9e7,stroke:#b3402a,color:#111");
         lines.add("```");
         return String.join("\n", lines);
     }
 
-    private static String box(Phase phase) {
+    private static String mermaidNode(Phase phase) {
         String label = phase.number() + ". " + phase.heading() + "<br/>" + DurationText.format(phase.expected());
         return "p" + phase.number() + (phase.isPointOfNoReturn() ? "{{\"" + label + "\"}}" : "[\"" + label + "\"]");
     }
 
-    private String chain() {
+    private String mermaidEdges() {
         return String.join(
                 " --> ", all.stream().map(phase -> "p" + phase.number()).toList());
     }

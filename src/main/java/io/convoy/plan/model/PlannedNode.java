@@ -18,7 +18,7 @@ public record PlannedNode(
     }
 
     /** Returns a copy with the given number. */
-    public PlannedNode numbered(int given) {
-        return new PlannedNode(name, rack, address, nodeSize, Optional.of(given));
+    public PlannedNode withNumber(int newNumber) {
+        return new PlannedNode(name, rack, address, nodeSize, Optional.of(newNumber));
     }
 }

@@ -10,7 +10,7 @@ import io.convoy.inventory.model.Endpoint;
  */
 public record PlannedServer(int id, String node, String endpoint) {
 
-    public Endpoint at() {
+    public Endpoint parsedEndpoint() {
         return Endpoint.parse(endpoint);
     }
 }

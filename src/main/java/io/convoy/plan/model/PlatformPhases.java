@@ -28,28 +28,28 @@ public record PlatformPhases(
         List<Finding> findings,
         List<Fact> facts,
         List<String> datacenters,
-        List<StepDraft> prepare,
-        List<StepDraft> start,
-        List<StepDraft> detach,
-        List<StepDraft> retire,
-        List<StepDraft> aftercare,
-        Optional<Filler> filler) {
+        List<StepDraft> prepareSteps,
+        List<StepDraft> startSteps,
+        List<StepDraft> detachSteps,
+        List<StepDraft> retireSteps,
+        List<StepDraft> aftercareSteps,
+        Optional<RebuildPlanner> rebuildPlanner) {
 
     public PlatformPhases {
         findings = List.copyOf(findings);
         facts = List.copyOf(facts);
         datacenters = List.copyOf(datacenters);
-        prepare = List.copyOf(prepare);
-        start = List.copyOf(start);
-        detach = List.copyOf(detach);
-        retire = List.copyOf(retire);
-        aftercare = List.copyOf(aftercare);
+        prepareSteps = List.copyOf(prepareSteps);
+        startSteps = List.copyOf(startSteps);
+        detachSteps = List.copyOf(detachSteps);
+        retireSteps = List.copyOf(retireSteps);
+        aftercareSteps = List.copyOf(aftercareSteps);
     }
 
     /** Plans the steps with which a platform rebuilds a new datacenter by its own mechanism. */
-    public interface Filler {
+    public interface RebuildPlanner {
 
-        List<StepDraft> steps(Filling filling);
+        List<StepDraft> planRebuild(DatacenterRebuildInput input);
     }
 
     /**
@@ -60,6 +60,6 @@ public record PlatformPhases(
      *     there
      * @param expected the expected duration if all nodes stream at once
      */
-    public record Filling(
+    public record DatacenterRebuildInput(
             String target, String source, Optional<String> sibling, Map<String, Integer> replicas, Duration expected) {}
 }

@@ -31,20 +31,20 @@ public record Replication(String strategy, Map<String, Integer> factors) {
     /**
      * Returns the number of replicas in a datacenter, which is 0 if it has none or the strategy is not per datacenter.
      */
-    public int in(String datacenter) {
+    public int replicasIn(String datacenter) {
         return isPerDatacenter() ? factors.getOrDefault(datacenter, 0) : 0;
     }
 
-    public Replication with(String datacenter, int replicas) {
-        Map<String, Integer> changed = new TreeMap<>(factors);
-        changed.put(datacenter, replicas);
-        return new Replication(strategy, changed);
+    public Replication withReplicas(String datacenter, int replicas) {
+        Map<String, Integer> newFactors = new TreeMap<>(factors);
+        newFactors.put(datacenter, replicas);
+        return new Replication(strategy, newFactors);
     }
 
-    public Replication without(String datacenter) {
-        Map<String, Integer> changed = new TreeMap<>(factors);
-        changed.remove(datacenter);
-        return new Replication(strategy, changed);
+    public Replication withoutDatacenter(String datacenter) {
+        Map<String, Integer> newFactors = new TreeMap<>(factors);
+        newFactors.remove(datacenter);
+        return new Replication(strategy, newFactors);
     }
 
     @Override

@@ -14,7 +14,7 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
     }
 
     /** Returns whether Convoy can safely stop polling this step midway, for example at the end of a window. */
-    default boolean interruptible() {
+    default boolean canBeInterrupted() {
         return true;
     }
 
@@ -22,13 +22,13 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
      * Returns whether an operator's confirmation completes this step, either as its only condition or by ending its
      * wait early.
      */
-    default boolean asksPerson() {
+    default boolean waitsForOperator() {
         return false;
     }
 
     /** Returns whether this step accepts an operator's confirmation if its handler asks for one. */
-    default boolean takesAnswer() {
-        return asksPerson();
+    default boolean acceptsConfirmation() {
+        return waitsForOperator();
     }
 
     static String tagOf(Class<?> stepType) {

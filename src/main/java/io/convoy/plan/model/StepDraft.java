@@ -15,44 +15,44 @@ import java.util.Map;
  * @param limit the duration after which the step needs an operator's attention
  */
 public record StepDraft(
-        String phase, String word, String title, Step apply, Undo undo, String why, Duration expected, Duration limit) {
+        String phase, String slug, String title, Step apply, Undo undo, String why, Duration expected, Duration limit) {
 
-    private static final int STRIDE = 10;
-    private static final int FEWEST_DIGITS = 3;
-    private static final Duration SHORTEST_LIMIT = Duration.ofMinutes(15);
-    private static final int PATIENCE = 4;
+    private static final int NUMBER_INCREMENT = 10;
+    private static final int MIN_DIGITS = 3;
+    private static final Duration MIN_LIMIT = Duration.ofMinutes(15);
+    private static final int LIMIT_FACTOR = 4;
 
     /** Creates a draft whose time limit is derived from the expected duration. */
-    public static StepDraft of(String phase, String word, String title, Step apply, Duration expected) {
-        return new StepDraft(phase, word, title, apply, Undo.none(""), "", expected, limit(expected));
+    public static StepDraft of(String phase, String slug, String title, Step apply, Duration expected) {
+        return new StepDraft(phase, slug, title, apply, Undo.none(""), "", expected, defaultLimit(expected));
     }
 
-    public StepDraft because(String reason) {
-        return new StepDraft(phase, word, title, apply, undo, reason, expected, limit);
+    public StepDraft withReason(String reason) {
+        return new StepDraft(phase, slug, title, apply, undo, reason, expected, limit);
     }
 
     public StepDraft undoneBy(Step step, String effect) {
-        return new StepDraft(phase, word, title, apply, Undo.by(step, effect), why, expected, limit);
+        return new StepDraft(phase, slug, title, apply, Undo.by(step, effect), why, expected, limit);
     }
 
     public StepDraft notUndone(String reason) {
-        return new StepDraft(phase, word, title, apply, Undo.none(reason), why, expected, limit);
+        return new StepDraft(phase, slug, title, apply, Undo.none(reason), why, expected, limit);
     }
 
-    public StepDraft within(Duration longest) {
-        return new StepDraft(phase, word, title, apply, undo, why, expected, longest);
+    public StepDraft withTimeLimit(Duration newLimit) {
+        return new StepDraft(phase, slug, title, apply, undo, why, expected, newLimit);
     }
 
     /** Numbers the drafts in the given order, in increments of ten. A repeated slug gets a counter as a suffix. */
-    public static List<PlannedStep> numbered(List<StepDraft> drafts) {
+    public static List<PlannedStep> assignIds(List<StepDraft> drafts) {
         int digits =
-                Math.max(FEWEST_DIGITS, String.valueOf(drafts.size() * STRIDE).length());
+                Math.max(MIN_DIGITS, String.valueOf(drafts.size() * NUMBER_INCREMENT).length());
         List<PlannedStep> steps = new ArrayList<>();
-        Map<String, Integer> times = new HashMap<>();
+        Map<String, Integer> occurrences = new HashMap<>();
         for (StepDraft draft : drafts) {
-            int time = times.merge(draft.word, 1, Integer::sum);
-            String once = time == 1 ? draft.word : draft.word + "-" + time;
-            steps.add(draft.numbered((steps.size() + 1) * STRIDE, digits, once));
+            int occurrence = occurrences.merge(draft.slug, 1, Integer::sum);
+            String uniqueSlug = occurrence == 1 ? draft.slug : draft.slug + "-" + occurrence;
+            steps.add(draft.toPlannedStep((steps.size() + 1) * NUMBER_INCREMENT, digits, uniqueSlug));
         }
         return steps;
     }
@@ -61,14 +61,14 @@ public record StepDraft(
      * Returns the time after which a step needs an operator's attention: four times its expected duration, but at least
      * enough to restart a node.
      */
-    public static Duration limit(Duration expected) {
-        Duration patient = expected.multipliedBy(PATIENCE);
-        return patient.compareTo(SHORTEST_LIMIT) < 0 ? SHORTEST_LIMIT : patient;
+    public static Duration defaultLimit(Duration expected) {
+        Duration scaled = expected.multipliedBy(LIMIT_FACTOR);
+        return scaled.compareTo(MIN_LIMIT) < 0 ? MIN_LIMIT : scaled;
     }
 
-    private PlannedStep numbered(int number, int digits, String once) {
-        String safe = once.replaceAll("[^A-Za-z0-9._-]", "-");
-        StepId id = new StepId(("%0" + digits + "d-%s").formatted(number, safe));
+    private PlannedStep toPlannedStep(int number, int digits, String uniqueSlug) {
+        String safeSlug = uniqueSlug.replaceAll("[^A-Za-z0-9._-]", "-");
+        StepId id = new StepId(("%0" + digits + "d-%s").formatted(number, safeSlug));
         return new PlannedStep(id, phase, title, apply, undo, why, expected, limit);
     }
 }

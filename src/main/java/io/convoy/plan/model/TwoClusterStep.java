@@ -56,7 +56,7 @@ public sealed interface TwoClusterStep extends Step {
      */
     record CopyAccess(String source, String destination) implements TwoClusterStep {
         @Override
-        public boolean asksPerson() {
+        public boolean waitsForOperator() {
             return true;
         }
     }
@@ -80,7 +80,7 @@ public sealed interface TwoClusterStep extends Step {
      */
     record AwaitWrites(String datacenter) implements TwoClusterStep {
         @Override
-        public boolean asksPerson() {
+        public boolean waitsForOperator() {
             return true;
         }
     }

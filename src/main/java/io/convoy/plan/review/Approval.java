@@ -25,7 +25,7 @@ public record Approval(
     public record Withdrawal(Actor by, Instant at) {}
 
     /** Returns whether the approval has not been withdrawn. */
-    public boolean stands() {
+    public boolean remainsActive() {
         return withdrawal.isEmpty();
     }
 }

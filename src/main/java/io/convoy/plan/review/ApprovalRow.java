@@ -52,7 +52,7 @@ class ApprovalRow {
     @Version
     long version;
 
-    Approval approval() {
+    Approval toApproval() {
         return new Approval(
                 new ClusterName(cluster),
                 revision,
@@ -60,10 +60,10 @@ class ApprovalRow {
                 comment,
                 new Actor(approvedBy),
                 approvedAt,
-                withdrawal());
+                toWithdrawal());
     }
 
-    private Optional<Approval.Withdrawal> withdrawal() {
+    private Optional<Approval.Withdrawal> toWithdrawal() {
         return withdrawnBy == null || withdrawnAt == null
                 ? Optional.empty()
                 : Optional.of(new Approval.Withdrawal(new Actor(withdrawnBy), withdrawnAt));

@@ -21,46 +21,46 @@ import java.util.stream.Collectors;
 class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
 
     /** Returns the cluster's active approval. A cluster has at most one. */
-    Optional<Approval> standing(ClusterName cluster) {
-        return standingRow(cluster).map(ApprovalRow::approval);
+    Optional<Approval> findActive(ClusterName cluster) {
+        return findActiveRow(cluster).map(ApprovalRow::toApproval);
     }
 
-    Map<ClusterName, Approval> standing() {
+    Map<ClusterName, Approval> findAllActive() {
         List<ApprovalRow> rows = list("withdrawnAt is null");
-        return PartialReadResult.readRows("approval", rows.stream(), row -> row.cluster, ApprovalRow::approval).values().stream()
+        return PartialReadResult.readRows("approval", rows.stream(), row -> row.cluster, ApprovalRow::toApproval).values().stream()
                 .collect(Collectors.toMap(Approval::cluster, Function.identity()));
     }
 
     /** Returns all approvals of a cluster, including withdrawn ones, newest first. */
-    List<Approval> approvals(ClusterName cluster) {
+    List<Approval> findHistory(ClusterName cluster) {
         List<ApprovalRow> rows = list("cluster = ?1 order by id desc", cluster.value());
-        return rows.stream().map(ApprovalRow::approval).toList();
+        return rows.stream().map(ApprovalRow::toApproval).toList();
     }
 
-    Approval approve(PlanRevision plan, String comment, Actor by, Instant at) {
+    Approval insertApproval(PlanRevision plan, String comment, Actor actor, Instant time) {
         ApprovalRow row = new ApprovalRow();
         row.cluster = plan.cluster().value();
         row.revision = plan.revision();
         row.digest = plan.digest().value();
         row.comment = comment;
-        row.approvedBy = by.name();
-        row.approvedAt = at.truncatedTo(ChronoUnit.MICROS);
+        row.approvedBy = actor.name();
+        row.approvedAt = time.truncatedTo(ChronoUnit.MICROS);
         persist(row);
-        return row.approval();
+        return row.toApproval();
     }
 
-    Optional<Approval> withdraw(ClusterName cluster, Actor by, Instant at) {
-        Optional<ApprovalRow> standing = standingRow(cluster);
-        standing.ifPresent(row -> {
-            row.withdrawnBy = by.name();
-            row.withdrawnAt = at.truncatedTo(ChronoUnit.MICROS);
+    Optional<Approval> withdrawActive(ClusterName cluster, Actor actor, Instant time) {
+        Optional<ApprovalRow> activeRow = findActiveRow(cluster);
+        activeRow.ifPresent(row -> {
+            row.withdrawnBy = actor.name();
+            row.withdrawnAt = time.truncatedTo(ChronoUnit.MICROS);
             // Flush now, because the unique index on active approvals would reject a following insert.
             flush();
         });
-        return standing.map(ApprovalRow::approval);
+        return activeRow.map(ApprovalRow::toApproval);
     }
 
-    private Optional<ApprovalRow> standingRow(ClusterName cluster) {
+    private Optional<ApprovalRow> findActiveRow(ClusterName cluster) {
         return find("cluster = ?1 and withdrawnAt is null", cluster.value()).firstResultOptional();
     }
 }

@@ -55,7 +55,7 @@ class CommentRow {
     @Version
     long version;
 
-    PlanComment comment() {
+    PlanComment toComment() {
         return new PlanComment(
                 id,
                 new ClusterName(cluster),
@@ -64,10 +64,10 @@ class CommentRow {
                 text,
                 new Actor(writtenBy),
                 writtenAt,
-                resolution());
+                toResolution());
     }
 
-    private Optional<PlanComment.Resolution> resolution() {
+    private Optional<PlanComment.Resolution> toResolution() {
         return resolvedBy == null || resolvedAt == null
                 ? Optional.empty()
                 : Optional.of(new PlanComment.Resolution(

@@ -14,22 +14,22 @@ import java.util.Optional;
 class CommentStore implements PanacheRepositoryBase<CommentRow, Long> {
 
     /** Returns all comments on a cluster's plans, oldest first. */
-    List<PlanComment> all(ClusterName cluster) {
+    List<PlanComment> findByCluster(ClusterName cluster) {
         List<CommentRow> rows = list("cluster = ?1 order by id", cluster.value());
-        return rows.stream().map(CommentRow::comment).toList();
+        return rows.stream().map(CommentRow::toComment).toList();
     }
 
-    List<PlanComment> open() {
+    List<PlanComment> findAllOpen() {
         List<CommentRow> rows = list("resolvedAt is null order by id");
-        return rows.stream().map(CommentRow::comment).toList();
+        return rows.stream().map(CommentRow::toComment).toList();
     }
 
-    List<PlanComment> open(ClusterName cluster) {
+    List<PlanComment> findOpen(ClusterName cluster) {
         List<CommentRow> rows = list("cluster = ?1 and resolvedAt is null order by id", cluster.value());
-        return rows.stream().map(CommentRow::comment).toList();
+        return rows.stream().map(CommentRow::toComment).toList();
     }
 
-    Optional<CommentRow> find(ClusterName cluster, long id) {
+    Optional<CommentRow> findRow(ClusterName cluster, long id) {
         return find("cluster = ?1 and id = ?2", cluster.value(), id).firstResultOptional();
     }
 }

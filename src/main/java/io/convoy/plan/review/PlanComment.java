@@ -31,7 +31,7 @@ public record PlanComment(
     }
 
     /** Returns the revision and step that the comment refers to, for use in a message. */
-    String place() {
+    String describeLocation() {
         return "revision " + revision + step.map(id -> ", step " + id).orElse("");
     }
 }

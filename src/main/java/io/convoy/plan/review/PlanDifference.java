@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.base.StepId;
 import io.convoy.inventory.document.JsonChange;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlannedStep;
@@ -39,7 +39,7 @@ public record PlanDifference(
      * @param oldValue the earlier value as JSON, or empty if it was absent
      * @param newValue the later value as JSON, or empty if it was removed
      */
-    public record FieldChange(String pointer, Optional<String> then, Optional<String> now) {}
+    public record FieldChange(String pointer, Optional<String> oldValue, Optional<String> newValue) {}
 
     /** A change to one step. Only a step of kind {@code CHANGED} has field changes. */
     public record StepChange(Kind kind, StepId id, String title, List<FieldChange> fields) {
@@ -60,7 +60,7 @@ public record PlanDifference(
 
     public static PlanDifference between(ChangePlan earlier, ChangePlan later) {
         return new PlanDifference(
-                fieldsBetween(head(earlier), head(later)),
+                fieldsBetween(topLevelFields(earlier), topLevelFields(later)),
                 stepsBetween(earlier, later),
                 FactChange.between(earlier.facts(), later.facts()),
                 findingsBetween(earlier, later));
@@ -70,31 +70,31 @@ public record PlanDifference(
         return fields.isEmpty() && steps.isEmpty() && facts.isEmpty() && findings.isEmpty();
     }
 
-    private static JsonNode head(ChangePlan plan) {
-        return PlanForm.tree(plan).<ObjectNode>require().without(List.of("steps", "facts", "findings"));
+    private static JsonNode topLevelFields(ChangePlan plan) {
+        return PlanSerializer.toTree(plan).<ObjectNode>require().without(List.of("steps", "facts", "findings"));
     }
 
     private static List<StepChange> stepsBetween(ChangePlan earlier, ChangePlan later) {
-        Map<String, PlannedStep> before = byWord(earlier);
-        Map<String, PlannedStep> after = byWord(later);
+        Map<String, PlannedStep> before = indexBySlug(earlier);
+        Map<String, PlannedStep> after = indexBySlug(later);
         List<StepChange> changes = new ArrayList<>();
-        before.forEach((word, step) -> {
-            if (!after.containsKey(word)) {
+        before.forEach((slug, step) -> {
+            if (!after.containsKey(slug)) {
                 changes.add(new StepChange(Kind.REMOVED, step.id(), step.title(), List.of()));
             }
         });
-        after.forEach((word, step) ->
-                changed(Optional.ofNullable(before.get(word)), step).ifPresent(changes::add));
+        after.forEach((slug, step) ->
+                compareStep(Optional.ofNullable(before.get(slug)), step).ifPresent(changes::add));
         return changes;
     }
 
-    private static Map<String, PlannedStep> byWord(ChangePlan plan) {
-        Map<String, PlannedStep> byWord = new LinkedHashMap<>();
-        plan.steps().forEach(step -> byWord.put(step.id().word(), step));
-        return byWord;
+    private static Map<String, PlannedStep> indexBySlug(ChangePlan plan) {
+        Map<String, PlannedStep> stepsBySlug = new LinkedHashMap<>();
+        plan.steps().forEach(step -> stepsBySlug.put(step.id().word(), step));
+        return stepsBySlug;
     }
 
-    private static Optional<StepChange> changed(Optional<PlannedStep> before, PlannedStep after) {
+    private static Optional<StepChange> compareStep(Optional<PlannedStep> before, PlannedStep after) {
         if (before.isEmpty()) {
             return Optional.of(new StepChange(Kind.ADDED, after.id(), after.title(), List.of()));
         }
@@ -105,22 +105,22 @@ public record PlanDifference(
     }
 
     private static JsonNode withoutId(PlannedStep step) {
-        return PlanForm.tree(step).<ObjectNode>require().without("id");
+        return PlanSerializer.toTree(step).<ObjectNode>require().without("id");
     }
 
-    private static List<FieldChange> fieldsBetween(JsonNode then, JsonNode now) {
-        return JsonChange.between(then, now, JsonChange::findObjectMembers).stream()
-                .map(change -> new FieldChange(pointer(change), text(change.before()), text(change.after())))
+    private static List<FieldChange> fieldsBetween(JsonNode earlier, JsonNode later) {
+        return JsonChange.between(earlier, later, JsonChange::findObjectMembers).stream()
+                .map(change -> new FieldChange(toJsonPointer(change), toJsonText(change.before()), toJsonText(change.after())))
                 .toList();
     }
 
-    private static String pointer(JsonChange change) {
+    private static String toJsonPointer(JsonChange change) {
         return change.path().stream()
                 .map(name -> "/" + name.replace("~", "~0").replace("/", "~1"))
                 .collect(Collectors.joining());
     }
 
-    private static Optional<String> text(JsonNode value) {
+    private static Optional<String> toJsonText(JsonNode value) {
         return value instanceof MissingNode ? Optional.empty() : Optional.of(value.toString());
     }
 

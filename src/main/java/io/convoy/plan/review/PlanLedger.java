@@ -19,11 +19,11 @@ class PlanLedger {
 
     private final PlanStore store;
     private final ApprovalStore approvals;
-    private final PlanComments comments;
+    private final PlanCommentService comments;
     private final AuditLog audit;
     private final Clock clock;
 
-    PlanLedger(PlanStore store, ApprovalStore approvals, PlanComments comments, AuditLog audit, Clock clock) {
+    PlanLedger(PlanStore store, ApprovalStore approvals, PlanCommentService comments, AuditLog audit, Clock clock) {
         this.store = store;
         this.approvals = approvals;
         this.comments = comments;
@@ -31,59 +31,59 @@ class PlanLedger {
         this.clock = clock;
     }
 
-    PlanRevision find(ClusterName cluster, int revision) {
-        return store.find(cluster, revision)
+    PlanRevision requireRevision(ClusterName cluster, int revision) {
+        return store.findRevision(cluster, revision)
                 .orElseThrow(() -> Refusal.notFound("The plan of cluster " + cluster + " has no revision " + revision));
     }
 
     /** Stores the plan as a new revision, unless it equals the cluster's latest revision. */
-    Plans.Made keep(ChangePlan plan, Actor by) {
-        store.lock();
-        int last = store.lastNumber(plan.cluster());
-        Optional<PlanRevision> same = store.same(plan, last);
-        if (same.isPresent()) {
-            return new Plans.Made(same.get(), false);
+    PlanService.PlanningResult saveIfChanged(ChangePlan plan, Actor actor) {
+        store.lockForWriting();
+        int lastRevision = store.lastRevisionNumber(plan.cluster());
+        Optional<PlanRevision> unchangedRevision = store.findIfEqual(plan, lastRevision);
+        if (unchangedRevision.isPresent()) {
+            return new PlanService.PlanningResult(unchangedRevision.get(), false);
         }
-        PlanRevision made = store.add(plan, last + 1, by, clock.instant());
-        record(by, "plan.made", made, Map.of("blocked", plan.isBlocked()));
-        return new Plans.Made(made, true);
+        PlanRevision newRevision = store.insertRevision(plan, lastRevision + 1, actor, clock.instant());
+        writeAuditEntry(actor, "plan.made", newRevision, Map.of("blocked", plan.isBlocked()));
+        return new PlanService.PlanningResult(newRevision, true);
     }
 
     /**
      * Approves a revision and withdraws any earlier approval. Approving the same plan again creates a new approval,
      * which a second run requires.
      */
-    Approval approve(PlanRevision plan, String comment, Actor by) {
-        store.lock();
-        comments.refuseOpen(plan.cluster());
-        approvals.withdraw(plan.cluster(), by, clock.instant());
-        Approval approval = approvals.approve(plan, comment, by, clock.instant());
-        record(by, "plan.approved", plan, Map.of("comment", comment));
+    Approval recordApproval(PlanRevision plan, String comment, Actor actor) {
+        store.lockForWriting();
+        comments.requireNoOpenComments(plan.cluster());
+        approvals.withdrawActive(plan.cluster(), actor, clock.instant());
+        Approval approval = approvals.insertApproval(plan, comment, actor, clock.instant());
+        writeAuditEntry(actor, "plan.approved", plan, Map.of("comment", comment));
         return approval;
     }
 
-    Optional<Approval> withdraw(PlanRevision plan, Actor by) {
-        store.lock();
-        boolean stands = approvals
-                .standing(plan.cluster())
+    Optional<Approval> withdrawApproval(PlanRevision plan, Actor actor) {
+        store.lockForWriting();
+        boolean isApproved = approvals
+                .findActive(plan.cluster())
                 .filter(approval -> approval.revision() == plan.revision())
                 .isPresent();
-        if (!stands) {
+        if (!isApproved) {
             return Optional.empty();
         }
-        Optional<Approval> withdrawn = approvals.withdraw(plan.cluster(), by, clock.instant());
-        record(by, "plan.approval-withdrawn", plan, Map.of());
+        Optional<Approval> withdrawn = approvals.withdrawActive(plan.cluster(), actor, clock.instant());
+        writeAuditEntry(actor, "plan.approval-withdrawn", plan, Map.of());
         return withdrawn;
     }
 
-    private void record(Actor by, String act, PlanRevision plan, Map<String, ?> more) {
-        Map<String, Object> details = new TreeMap<>(more);
+    private void writeAuditEntry(Actor actor, String action, PlanRevision plan, Map<String, ?> extraDetails) {
+        Map<String, Object> details = new TreeMap<>(extraDetails);
         details.put("revision", plan.revision());
         details.put("digest", plan.digest().value());
-        audit.record(by, act, subject(plan.cluster()), details);
+        audit.record(actor, action, auditSubjectOf(plan.cluster()), details);
     }
 
-    private static String subject(ClusterName cluster) {
+    private static String auditSubjectOf(ClusterName cluster) {
         return "cluster:" + cluster;
     }
 }

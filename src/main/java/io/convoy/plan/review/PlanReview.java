@@ -27,7 +27,7 @@ public record PlanReview(
     }
 
     public boolean isApproved() {
-        return approval.filter(known -> known.revision() == revision.revision()).isPresent();
+        return approval.filter(active -> active.revision() == revision.revision()).isPresent();
     }
 
     /** Returns the steps that are unchanged since the approved revision. */
@@ -35,13 +35,13 @@ public record PlanReview(
         if (approval.isEmpty()) {
             return Set.of();
         }
-        Set<StepId> changed = difference.stream()
-                .flatMap(known -> known.steps().stream())
+        Set<StepId> changedSteps = difference.stream()
+                .flatMap(planDifference -> planDifference.steps().stream())
                 .map(PlanDifference.StepChange::id)
                 .collect(Collectors.toSet());
         return revision.plan().steps().stream()
                 .map(PlannedStep::id)
-                .filter(id -> !changed.contains(id))
+                .filter(id -> !changedSteps.contains(id))
                 .collect(Collectors.toSet());
     }
 
@@ -52,7 +52,7 @@ public record PlanReview(
     /**
      * Returns the comments on a step across all revisions, or the comments on the whole plan if the argument is empty.
      */
-    public List<PlanComment> comments(Optional<StepId> step) {
+    public List<PlanComment> findCommentsOn(Optional<StepId> step) {
         return comments.stream().filter(comment -> comment.step().equals(step)).toList();
     }
 }

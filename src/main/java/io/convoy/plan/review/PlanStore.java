@@ -7,7 +7,7 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,18 +26,18 @@ import java.util.stream.Collectors;
 @Transactional(value = TxType.MANDATORY, dontRollbackOn = Refusal.class)
 class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSource {
 
-    private final ParsedPlans parsed = new ParsedPlans();
-    private final TriedPlans tried = new TriedPlans();
+    private final ParsedPlanCache parsedPlans = new ParsedPlanCache();
+    private final ReadablePlanTracker readablePlans = new ReadablePlanTracker();
 
     /** Locks the table so that only one transaction numbers or approves plans at a time. Readers are not blocked. */
-    void lock() {
+    void lockForWriting() {
         getEntityManager()
                 .createNativeQuery("lock table plan in share row exclusive mode")
                 .executeUpdate();
     }
 
     /** Each poll of a run calls this, so the document is fetched only if its plan is not cached. */
-    Optional<PlanRevision> find(ClusterName cluster, int revision) {
+    Optional<PlanRevision> findRevision(ClusterName cluster, int revision) {
         return getEntityManager()
                 .createQuery(
                         "select id, digest, createdAt, createdBy from PlanRow where cluster = ?1 and revision = ?2",
@@ -47,20 +47,20 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .getResultList()
                 .stream()
                 .findFirst()
-                .map(header -> revision(cluster.value(), revision, header, () -> findById(header.id()).document));
+                .map(header -> toRevision(cluster.value(), revision, header, () -> findById(header.id()).document));
     }
 
     /** The columns of a plan's row that are needed besides its document. */
     private record PlanHeader(Long id, String digest, Instant createdAt, String createdBy) {}
 
-    Optional<PlanRevision> latest(ClusterName cluster) {
+    Optional<PlanRevision> findLatest(ClusterName cluster) {
         return find("cluster = ?1 order by revision desc", cluster.value())
                 .firstResultOptional()
-                .map(this::revision);
+                .map(this::toRevision);
     }
 
     /** Returns the number of the latest revision, even if it is unreadable, or 0 if there is none. */
-    int lastNumber(ClusterName cluster) {
+    int lastRevisionNumber(ClusterName cluster) {
         return find("cluster = ?1 order by revision desc", cluster.value())
                 .firstResultOptional()
                 .map(row -> row.revision)
@@ -68,18 +68,18 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
     }
 
     /** Returns the given revision if it is readable and equals the plan. */
-    Optional<PlanRevision> same(ChangePlan plan, int revision) {
+    Optional<PlanRevision> findIfEqual(ChangePlan plan, int revision) {
         List<PlanRow> rows =
                 list("cluster = ?1 and revision = ?2", plan.cluster().value(), revision);
-        return sifted(rows).values().stream()
-                .filter(known -> known.plan().equals(plan))
+        return readRevisions(rows).values().stream()
+                .filter(stored -> stored.plan().equals(plan))
                 .findFirst();
     }
 
     /** Returns all readable revisions of a cluster's plan, newest first. */
-    List<PlanRevision> all(ClusterName cluster) {
+    List<PlanRevision> findRevisions(ClusterName cluster) {
         List<PlanRow> rows = list("cluster = ?1 order by revision desc", cluster.value());
-        return sifted(rows).values();
+        return readRevisions(rows).values();
     }
 
     /**
@@ -91,32 +91,32 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
         List<Long> ids = getEntityManager()
                 .createQuery("select id from PlanRow order by id desc", Long.class)
                 .getResultList();
-        List<PlanRow> rows = list("id in ?1", tried.next(ids));
-        return tried.those(rows, sifted(rows).unreadable());
+        List<PlanRow> rows = list("id in ?1", readablePlans.selectNextBatch(ids));
+        return readablePlans.recordResults(rows, readRevisions(rows).unreadable());
     }
 
-    private PartialReadResult<PlanRevision> sifted(List<PlanRow> rows) {
-        return PartialReadResult.readRows("plan", rows.stream(), PlanStore::name, this::revision);
+    private PartialReadResult<PlanRevision> readRevisions(List<PlanRow> rows) {
+        return PartialReadResult.readRows("plan", rows.stream(), PlanStore::rowNameOf, this::toRevision);
     }
 
-    private static String name(PlanRow row) {
+    private static String rowNameOf(PlanRow row) {
         return row.cluster + "/" + row.revision;
     }
 
-    PlanRevision add(ChangePlan plan, int revision, Actor by, Instant at) {
+    PlanRevision insertRevision(ChangePlan plan, int revision, Actor actor, Instant time) {
         PlanRow row = new PlanRow();
         row.cluster = plan.cluster().value();
         row.revision = revision;
-        row.document = PlanForm.yaml(plan);
+        row.document = PlanSerializer.toYaml(plan);
         row.digest = Digest.of(row.document).value();
         row.blocked = plan.isBlocked();
-        row.createdAt = at.truncatedTo(ChronoUnit.MICROS);
-        row.createdBy = by.name();
+        row.createdAt = time.truncatedTo(ChronoUnit.MICROS);
+        row.createdBy = actor.name();
         persist(row);
-        return revision(row);
+        return toRevision(row);
     }
 
-    Set<ClusterName> planned() {
+    Set<ClusterName> findPlannedClusters() {
         return getEntityManager()
                 .createQuery("select distinct cluster from PlanRow", String.class)
                 .getResultStream()
@@ -125,20 +125,20 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .collect(Collectors.toSet());
     }
 
-    private PlanRevision revision(PlanRow row) {
+    private PlanRevision toRevision(PlanRow row) {
         PlanHeader header = new PlanHeader(row.id, row.digest, row.createdAt, row.createdBy);
-        return revision(row.cluster, row.revision, header, () -> row.document);
+        return toRevision(row.cluster, row.revision, header, () -> row.document);
     }
 
     /** Converts a row to a revision. An unreadable row is rejected without rolling back the transaction. */
-    private PlanRevision revision(String cluster, int revision, PlanHeader header, Supplier<String> document) {
+    private PlanRevision toRevision(String cluster, int revision, PlanHeader header, Supplier<String> document) {
         try {
             Digest digest = new Digest(header.digest());
             return new PlanRevision(
                     new ClusterName(cluster),
                     revision,
                     digest,
-                    parsed.get(digest, document),
+                    parsedPlans.get(digest, document),
                     header.createdAt(),
                     new Actor(header.createdBy()));
         } catch (IllegalArgumentException | IllegalStateException e) {

@@ -15,13 +15,13 @@ final class ProvisioningFacts {
     private ProvisioningFacts() {}
 
     static List<Fact> of(Cluster cluster) {
-        Provisioning chosen = Provisioning.of(cluster);
+        Provisioning provisioning = Provisioning.of(cluster);
         List<Fact> facts = new ArrayList<>();
-        chosen.provisioner()
+        provisioning.provisioner()
                 .ifPresent(name -> facts.add(new Fact("inventory.target.provisioner", name, Fact.Weight.REVIEW)));
-        chosen.version()
+        provisioning.version()
                 .ifPresent(version -> facts.add(new Fact("inventory.target.version", version, Fact.Weight.BINDING)));
-        chosen.settings()
+        provisioning.settings()
                 .forEach((key, value) ->
                         facts.add(new Fact("inventory.target.settings." + key, value, Fact.Weight.BINDING)));
         return facts;

@@ -41,17 +41,17 @@ public sealed interface StalenessVerdict {
     List<FactChange> changed();
 
     /** Compares a plan's facts with the current ones. The change with the highest weight determines the verdict. */
-    static StalenessVerdict of(List<Fact> then, List<Fact> now) {
-        List<FactChange> changed = FactChange.between(then, now);
+    static StalenessVerdict of(List<Fact> plannedFacts, List<Fact> currentFacts) {
+        List<FactChange> changed = FactChange.between(plannedFacts, currentFacts);
         return changed.stream()
                 .map(FactChange::weight)
                 .max(Comparator.naturalOrder())
-                .map(gravest -> of(gravest, changed))
+                .map(highestWeight -> forHighestWeight(highestWeight, changed))
                 .orElseGet(Fresh::new);
     }
 
-    private static StalenessVerdict of(Fact.Weight gravest, List<FactChange> changed) {
-        return switch (gravest) {
+    private static StalenessVerdict forHighestWeight(Fact.Weight highestWeight, List<FactChange> changed) {
+        return switch (highestWeight) {
             case INFORMATIVE -> new StillSafe(changed);
             case REVIEW -> new NeedsApproval(changed);
             case BINDING -> new MustPlanAgain(changed);
@@ -62,16 +62,16 @@ public sealed interface StalenessVerdict {
      * Explains why the plan must not be approved or run, naming the first few changed facts. The result is empty if the
      * plan is still valid.
      */
-    default Optional<String> objection() {
-        List<FactChange> grave = changed().stream()
+    default Optional<String> findRejectionReason() {
+        List<FactChange> significantChanges = changed().stream()
                 .filter(change -> change.weight() != Fact.Weight.INFORMATIVE)
                 .toList();
-        if (grave.isEmpty()) {
+        if (significantChanges.isEmpty()) {
             return Optional.empty();
         }
-        int shown = 5;
-        String named = grave.stream().limit(shown).map(FactChange::toString).collect(Collectors.joining("; "));
-        String more = grave.size() > shown ? "; and " + (grave.size() - shown) + " more" : "";
-        return Optional.of("the cluster has changed since it was planned (" + named + more + "): plan it again");
+        int maxListed = 5;
+        String listedChanges = significantChanges.stream().limit(maxListed).map(FactChange::toString).collect(Collectors.joining("; "));
+        String suffix = significantChanges.size() > maxListed ? "; and " + (significantChanges.size() - maxListed) + " more" : "";
+        return Optional.of("the cluster has changed since it was planned (" + listedChanges + suffix + "): plan it again");
     }
 }

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.config.Config;
 final class ConfiguredPrograms {
 
     /** The name of the program in {@code convoy.provision.command}. */
-    static final String UNNAMED = "command";
+    static final String DEFAULT_PROGRAM_NAME = "command";
 
     private static final String PREFIX = "convoy.provision.";
 
@@ -47,18 +47,18 @@ final class ConfiguredPrograms {
      *
      * @throws IllegalStateException if none is configured; the message names the missing setting
      */
-    ProvisionerProgram named(String name) {
+    ProvisionerProgram requireProgram(String name) {
         String key = PREFIX + "provisioners." + name + ".";
-        Duration defaultTimeout = duration(PREFIX + "command-timeout").orElse(DEFAULT_TIMEOUT);
-        return list(key + "command")
+        Duration defaultTimeout = readDuration(PREFIX + "command-timeout").orElse(DEFAULT_TIMEOUT);
+        return readList(key + "command")
                 .map(command -> new ProvisionerProgram(
                         command,
-                        ProgramEnvironment.listed(list(key + "environment").orElse(List.of()), serverEnvironment),
-                        duration(key + "timeout").orElse(defaultTimeout)))
-                .or(() -> list(PREFIX + "command")
-                        .filter(any -> name.equals(UNNAMED))
+                        ProgramEnvironment.fromEntries(readList(key + "environment").orElse(List.of()), serverEnvironment),
+                        readDuration(key + "timeout").orElse(defaultTimeout)))
+                .or(() -> readList(PREFIX + "command")
+                        .filter(any -> name.equals(DEFAULT_PROGRAM_NAME))
                         .map(command -> new ProvisionerProgram(command, inheritedEnvironment(), defaultTimeout)))
-                .orElseThrow(() -> missing(name, name.equals(UNNAMED) ? PREFIX + "command" : key + "command"));
+                .orElseThrow(() -> missingProgram(name, name.equals(DEFAULT_PROGRAM_NAME) ? PREFIX + "command" : key + "command"));
     }
 
     private ProgramEnvironment inheritedEnvironment() {
@@ -69,7 +69,7 @@ final class ConfiguredPrograms {
                 .flatMap(value -> VARIABLE.matcher(value).results())
                 .map(match -> match.group(1))
                 .collect(Collectors.toSet()));
-        return ProgramEnvironment.inherited(
+        return ProgramEnvironment.inheritWithoutSecrets(
                 serverEnvironment, name -> references.contains(name) || isAllowedAsSecret(name));
     }
 
@@ -77,15 +77,15 @@ final class ConfiguredPrograms {
         return SecretReference.isValid("env:" + variable) && new SecretReference("env:" + variable).isAllowed();
     }
 
-    private Optional<List<String>> list(String key) {
+    private Optional<List<String>> readList(String key) {
         return config.getOptionalValues(key, String.class);
     }
 
-    private Optional<Duration> duration(String key) {
+    private Optional<Duration> readDuration(String key) {
         return config.getOptionalValue(key, String.class).map(DurationConverter::parseDuration);
     }
 
-    private static IllegalStateException missing(String name, String key) {
+    private static IllegalStateException missingProgram(String name, String key) {
         return new IllegalStateException("There is no provisioner '" + name + "': set " + key + " (as a variable: "
                 + key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_") + ") in the server's configuration");
     }

@@ -38,61 +38,61 @@ final class ManualProvisioner implements Provisioner {
     /** Probes the node's ports including JMX, because a decommissioned Cassandra node closes all the others. */
     @Override
     public ProvisionState look(NodeOrder order) {
-        return probe(order, probedPorts(order, true));
+        return probePorts(order, probedPorts(order, true));
     }
 
     @Override
     public ProvisionState provide(NodeOrder order) {
         return awaitStart(
                 order,
-                "Start " + order.software() + " " + order.version() + " as " + identify(order) + " in "
-                        + describe(order.placement()) + "." + describeFiles(order));
+                "Start " + order.software() + " " + order.version() + " as " + describeNode(order) + " in "
+                        + describePlacement(order.placement()) + "." + describeFiles(order));
     }
 
     @Override
     public ProvisionState reconfigure(NodeOrder order) {
         return awaitStart(
                 order,
-                "Reconfigure " + identify(order)
+                "Reconfigure " + describeNode(order)
                         + " and start it again on its data. Replace each file as a whole; keep no"
                         + " line of the old one." + describeReplacement(order));
     }
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        ProvisionState seen = look(order);
-        return seen instanceof ProvisionState.Present
+        ProvisionState state = look(order);
+        return state instanceof ProvisionState.Present
                 ? new ActionRequired(
-                        "Stop " + order.software() + " on " + identify(order)
+                        "Stop " + order.software() + " on " + describeNode(order)
                                 + " and keep its data. Convoy waits until it no longer answers on "
                                 + listPorts(probedPorts(order, true)) + ".",
                         false)
-                : seen;
+                : state;
     }
 
     @Override
     public ProvisionState retire(NodeOrder order) {
-        ProvisionState seen = look(order);
-        if (seen instanceof ProvisionState.Failed) {
-            return seen;
+        ProvisionState state = look(order);
+        if (state instanceof ProvisionState.Failed) {
+            return state;
         }
         String ports = listPorts(probedPorts(order, true));
-        String observed = seen instanceof ProvisionState.Present
+        String observation = state instanceof ProvisionState.Present
                 ? "It still answers on " + ports + "."
                 : "It does not answer on " + ports + ", which does not show that it is deleted.";
         return new ActionRequired(
-                "Stop " + order.software() + " on " + identify(order) + " and delete its data. " + observed, true);
+                "Stop " + order.software() + " on " + describeNode(order) + " and delete its data. " + observation, true);
     }
 
     private ProvisionState awaitStart(NodeOrder order, String instruction) {
         Set<Integer> ports = probedPorts(order, false);
-        ProvisionState seen = probe(order, ports);
-        return seen instanceof ProvisionState.Stopped
+        ProvisionState state = probePorts(order, ports);
+        return state instanceof ProvisionState.Stopped
                 ? new ActionRequired(instruction + " Convoy waits until it answers on " + listPorts(ports) + ".", false)
-                : seen;
+                : state;
     }
 
-    private ProvisionState probe(NodeOrder order, Set<Integer> ports) {
+    private ProvisionState probePorts(NodeOrder order, Set<Integer> ports) {
         if (order.address().isEmpty()) {
             return new ProvisionState.Failed("Node " + order.node()
                     + " has no address in the inventory: add it there, so that Convoy can see when the node is up");
@@ -120,12 +120,12 @@ final class ManualProvisioner implements Provisioner {
         }
     }
 
-    private static String identify(NodeOrder order) {
+    private static String describeNode(NodeOrder order) {
         return order.node()
                 + order.address().map(address -> " (" + address + ")").orElse("");
     }
 
-    private static String describe(NodeOrder.Placement placement) {
+    private static String describePlacement(NodeOrder.Placement placement) {
         return "datacenter " + placement.datacenter() + ", rack " + placement.rack()
                 + placement.provider().map(provider -> ", provider " + provider).orElse("")
                 + placement.region().map(region -> ", region " + region).orElse("")

@@ -25,10 +25,10 @@ final class ProgramEnvironment {
      * The variables that never count as secrets, even if {@code convoy.secrets.environment} lets inventories refer to
      * every variable.
      */
-    private static final Set<String> BASIC = Set.of("PATH", "HOME", "USER", "LANG", "TZ", "TMPDIR");
+    private static final Set<String> BASIC_VARIABLES = Set.of("PATH", "HOME", "USER", "LANG", "TZ", "TMPDIR");
 
     /** The minimum length of a masked value. Masking shorter values would make the text unreadable. */
-    private static final int SHORTEST_MASKED = 4;
+    private static final int MIN_MASKED_LENGTH = 4;
 
     private final Map<String, String> variables;
 
@@ -40,11 +40,11 @@ final class ProgramEnvironment {
      * Creates an environment with only the listed entries. {@code NAME} passes on the server's variable if it is set,
      * and {@code NAME=value} sets one.
      */
-    static ProgramEnvironment listed(List<String> entries, Map<String, String> server) {
+    static ProgramEnvironment fromEntries(List<String> entries, Map<String, String> serverEnvironment) {
         Map<String, String> variables = new HashMap<>();
         for (String entry : entries) {
             String[] parts = entry.strip().split("=", 2);
-            String value = parts.length == 2 ? parts[1] : server.get(parts[0]);
+            String value = parts.length == 2 ? parts[1] : serverEnvironment.get(parts[0]);
             if (value != null) {
                 variables.put(parts[0], value);
             }
@@ -58,11 +58,11 @@ final class ProgramEnvironment {
      * @param isReadByConvoy whether an inventory or the server's configuration may use a variable of this name as a
      *     secret
      */
-    static ProgramEnvironment inherited(Map<String, String> server, Predicate<String> isReadByConvoy) {
-        Map<String, String> variables = new HashMap<>(server);
+    static ProgramEnvironment inheritWithoutSecrets(Map<String, String> serverEnvironment, Predicate<String> isReadByConvoy) {
+        Map<String, String> variables = new HashMap<>(serverEnvironment);
         variables
                 .keySet()
-                .removeIf(name -> !BASIC.contains(name)
+                .removeIf(name -> !BASIC_VARIABLES.contains(name)
                         && (SERVER_SETTINGS.matcher(name).matches()
                                 || (name.startsWith("CONVOY_")
                                         && SECRET_NAME.matcher(name).matches())
@@ -75,7 +75,7 @@ final class ProgramEnvironment {
     }
 
     /** Hides the values of variables that an order refers to, or whose names suggest a secret. */
-    String mask(String text, List<String> references) {
+    String maskSecrets(String text, List<String> references) {
         List<String> secrets = variables.entrySet().stream()
                 .filter(variable -> references.contains("env:" + variable.getKey())
                         || SECRET_NAME.matcher(variable.getKey()).matches()
@@ -83,7 +83,7 @@ final class ProgramEnvironment {
                 .map(Map.Entry::getValue)
                 // A login is user:password, and a script prints the password alone.
                 .flatMap(value -> Stream.of(value, value.substring(value.indexOf(':') + 1)))
-                .filter(value -> value.length() >= SHORTEST_MASKED)
+                .filter(value -> value.length() >= MIN_MASKED_LENGTH)
                 .sorted(Comparator.comparing(String::length).reversed())
                 .toList();
         String masked = text;

@@ -35,7 +35,7 @@ public final class ProtocolCheck {
     /** Prepares a check of the program that has this name in the configuration. */
     public ProtocolCheck(
             Config config, Map<String, String> environment, String name, OrderDocument order, Consumer<String> report) {
-        this.program = new ConfiguredPrograms(config, environment).named(name);
+        this.program = new ConfiguredPrograms(config, environment).requireProgram(name);
         this.order = order;
         this.report = report;
     }
@@ -75,9 +75,9 @@ public final class ProtocolCheck {
      * Checks that the {@code look} verb reports a missing node as absent and does not create it. This check changes
      * nothing.
      */
-    public boolean checkLook() {
-        return expect("look answers absent for a node that does not exist", program.call("look", order), Absent.class)
-                && expect("look has created nothing", program.call("look", order), Absent.class);
+    public boolean checkReadOnlyCall() {
+        return expectState("look answers absent for a node that does not exist", program.call("look", order), Absent.class)
+                && expectState("look has created nothing", program.call("look", order), Absent.class);
     }
 
     /**
@@ -86,8 +86,8 @@ public final class ProtocolCheck {
      * @param timeout the time allowed for reaching each state
      * @param pause the action that waits between two calls
      */
-    public boolean checkLifecycle(Duration limit, Clock clock, Runnable pause) {
-        if (!checkLook()) {
+    public boolean checkLifecycle(Duration timeout, Clock clock, Runnable pause) {
+        if (!checkReadOnlyCall()) {
             return false;
         }
         record Transition(String verb, Class<? extends ProvisionState> state) {}
@@ -96,21 +96,21 @@ public final class ProtocolCheck {
                 new Transition("stop", Stopped.class),
                 new Transition("provide", Present.class),
                 new Transition("retire", Absent.class));
-        for (Transition next : transitions) {
+        for (Transition transition : transitions) {
             // Like a real run, send no configuration when stopping or deleting a node.
-            OrderDocument sent = next.verb().equals("provide") ? order : order.withoutConfiguration();
-            Instant deadline = clock.instant().plus(limit);
-            ProvisionState state = program.call(next.verb(), sent);
-            while (!next.state().isInstance(state)
+            OrderDocument document = transition.verb().equals("provide") ? order : order.withoutConfiguration();
+            Instant deadline = clock.instant().plus(timeout);
+            ProvisionState state = program.call(transition.verb(), document);
+            while (!transition.state().isInstance(state)
                     && !(state instanceof Failed)
                     && clock.instant().isBefore(deadline)) {
                 pause.run();
-                state = program.call(next.verb(), sent);
+                state = program.call(transition.verb(), document);
             }
-            String wanted = nameOf(next.state());
-            if (!(expect(next.verb() + " reaches " + wanted + " within " + DurationText.format(limit), state, next.state())
-                    && expect(next.verb() + " can be repeated", program.call(next.verb(), sent), next.state())
-                    && expect("look answers " + wanted, program.call("look", sent), next.state()))) {
+            String stateName = nameOf(transition.state());
+            if (!(expectState(transition.verb() + " reaches " + stateName + " within " + DurationText.format(timeout), state, transition.state())
+                    && expectState(transition.verb() + " can be repeated", program.call(transition.verb(), document), transition.state())
+                    && expectState("look answers " + stateName, program.call("look", document), transition.state()))) {
                 report.accept("Node " + order.node() + " may still exist: delete it by hand");
                 return false;
             }
@@ -118,8 +118,8 @@ public final class ProtocolCheck {
         return true;
     }
 
-    private boolean expect(String rule, ProvisionState state, Class<? extends ProvisionState> wanted) {
-        Optional<String> violation = findViolation(state, wanted);
+    private boolean expectState(String rule, ProvisionState state, Class<? extends ProvisionState> expectedState) {
+        Optional<String> violation = findViolation(state, expectedState);
         report.accept(violation.map(reason -> "FAILED  " + rule + ": " + reason).orElse("ok      " + rule));
         if (!state.diagnostics().isEmpty()) {
             report.accept("Standard error: " + state.diagnostics());
@@ -127,11 +127,11 @@ public final class ProtocolCheck {
         return violation.isEmpty();
     }
 
-    private Optional<String> findViolation(ProvisionState state, Class<? extends ProvisionState> wanted) {
+    private Optional<String> findViolation(ProvisionState state, Class<? extends ProvisionState> expectedState) {
         if (state instanceof Failed failed) {
             return Optional.of(failed.reason());
         }
-        if (!wanted.isInstance(state)) {
+        if (!expectedState.isInstance(state)) {
             return Optional.of("the answer is " + nameOf(state.getClass())
                     + (state instanceof Underway underway ? " (" + underway.detail() + ")" : ""));
         }

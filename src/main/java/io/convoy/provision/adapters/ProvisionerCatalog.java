@@ -11,7 +11,7 @@ import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.review.PlanCheck;
 import io.convoy.provision.ProvisionSettings;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -39,8 +39,8 @@ class ProvisionerCatalog implements PlanCheck {
 
     @Produces
     @Singleton
-    Provisioners provisioners() {
-        return Provisioners.selectedBy(cluster -> find(nameOf(cluster)));
+    ProvisionerSelector provisioners() {
+        return ProvisionerSelector.selectedBy(cluster -> requireProvisioner(provisionerNameOf(cluster)));
     }
 
     @Override
@@ -52,9 +52,9 @@ class ProvisionerCatalog implements PlanCheck {
         if (nodes.isEmpty()) {
             return List.of();
         }
-        String name = nameOf(cluster);
+        String name = provisionerNameOf(cluster);
         try {
-            find(name);
+            requireProvisioner(name);
         } catch (IllegalStateException e) {
             return List.of(new Finding(
                     Finding.Severity.BLOCKER,
@@ -62,28 +62,28 @@ class ProvisionerCatalog implements PlanCheck {
                     e.getMessage() + ".",
                     "Restart the server with it, or name another one in target.provisioner."));
         }
-        long unaddressed =
+        long nodesWithoutAddress =
                 nodes.stream().filter(node -> node.address().isEmpty()).count();
-        return name.equals(MANUAL) && unaddressed > 0
+        return name.equals(MANUAL) && nodesWithoutAddress > 0
                 ? List.of(new Finding(
                         Finding.Severity.BLOCKER,
                         "provisioner",
-                        "The inventory has no address for " + Plurals.format(unaddressed, "new node")
+                        "The inventory has no address for " + Plurals.format(nodesWithoutAddress, "new node")
                                 + ", so the manual provisioner cannot see them start.",
                         "List the target's nodes with their addresses, or name a program in target.provisioner."))
                 : List.of();
     }
 
-    private String nameOf(Cluster cluster) {
+    private String provisionerNameOf(Cluster cluster) {
         return Provisioning.of(cluster).provisioner().orElseGet(settings::adapter);
     }
 
-    private Provisioner find(String name) {
+    private Provisioner requireProvisioner(String name) {
         if (name.equals(MANUAL)) {
             return new ManualProvisioner(settings.connectTimeout());
         }
         // A built-in provisioner starts processes on the server's machine, so an inventory alone cannot choose it.
-        Instance<Provisioner> named = builtIn.select(Identifier.Literal.of(name));
-        return name.equals(settings.adapter()) && named.isResolvable() ? named.get() : programs.named(name);
+        Instance<Provisioner> candidate = builtIn.select(Identifier.Literal.of(name));
+        return name.equals(settings.adapter()) && candidate.isResolvable() ? candidate.get() : programs.requireProgram(name);
     }
 }

@@ -35,8 +35,8 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
     static final ObjectMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
 
-    private static final int MOST_BYTES_READ = 65_536;
-    private static final int MOST_CHARACTERS_SHOWN = 2000;
+    private static final int MAX_BYTES_READ = 65_536;
+    private static final int MAX_CHARACTERS_SHOWN = 2000;
 
     @Override
     public ProvisionState look(NodeOrder order) {
@@ -67,15 +67,15 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
                 files.add(Files.createTempFile("convoy-" + stream + "-", null));
             }
             JSON.writeValue(files.get(0).toFile(), order);
-            return run(verb, order, files.get(0), files.get(1), files.get(2));
+            return runProcess(verb, order, files.get(0), files.get(1), files.get(2));
         } catch (IOException e) {
-            return new ProvisionState.Failed(subject(verb, order) + " could not be run: " + e.getMessage());
+            return new ProvisionState.Failed(describeCall(verb, order) + " could not be run: " + e.getMessage());
         } finally {
             files.forEach(file -> file.toFile().delete());
         }
     }
 
-    private ProvisionState run(String verb, OrderDocument order, Path input, Path output, Path error)
+    private ProvisionState runProcess(String verb, OrderDocument order, Path input, Path output, Path error)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         Stream.concat(command.stream(), Stream.of(verb)).toList())
@@ -85,77 +85,77 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
         builder.environment().clear();
         builder.environment().putAll(environment.variables());
         Process process = builder.start();
-        boolean ended;
+        boolean exited;
         try {
-            ended = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            exited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new ProvisionState.Underway("Convoy was interrupted during " + subject(verb, order));
+            return new ProvisionState.Underway("Convoy was interrupted during " + describeCall(verb, order));
         }
-        if (!ended) {
+        if (!exited) {
             List<ProcessHandle> children = process.descendants().toList();
             process.destroyForcibly();
             children.forEach(ProcessHandle::destroyForcibly);
         }
-        String diagnostics = forDisplay(readEnd(error), order);
-        if (!ended) {
-            return failure(
-                    subject(verb, order) + " did not answer within " + DurationText.format(timeout)
+        String diagnostics = sanitizeForDisplay(readTail(error), order);
+        if (!exited) {
+            return toFailure(
+                    describeCall(verb, order) + " did not answer within " + DurationText.format(timeout)
                             + "; it must answer immediately and continue in the background",
                     diagnostics);
         }
         return process.exitValue() == 0
-                ? parse(readEnd(output), subject(verb, order), order, diagnostics)
-                : failure(subject(verb, order) + " ended with exit code " + process.exitValue(), diagnostics);
+                ? parseResponse(readTail(output), describeCall(verb, order), order, diagnostics)
+                : toFailure(describeCall(verb, order) + " ended with exit code " + process.exitValue(), diagnostics);
     }
 
-    private ProvisionState parse(String output, String subject, OrderDocument order, String diagnostics) {
-        JsonNode answer;
+    private ProvisionState parseResponse(String output, String callDescription, OrderDocument order, String diagnostics) {
+        JsonNode response;
         try {
-            answer = JSON.readTree(output);
+            response = JSON.readTree(output);
         } catch (JsonProcessingException e) {
-            answer = JSON.missingNode();
+            response = JSON.missingNode();
         }
-        String detail = forDisplay(answer.path("detail").asText(""), order);
-        String address = answer.path("address").asText("");
-        return switch (answer.path("state").asText()) {
+        String detail = sanitizeForDisplay(response.path("detail").asText(""), order);
+        String address = response.path("address").asText("");
+        return switch (response.path("state").asText()) {
             case "absent" -> new ProvisionState.Absent(diagnostics);
             case "underway" -> new ProvisionState.Underway(detail, diagnostics);
             case "present" -> new ProvisionState.Present(address, diagnostics);
             case "stopped" -> new ProvisionState.Stopped(address, diagnostics);
-            case "failed" -> failure(detail.isEmpty() ? subject + " failed without a detail" : detail, diagnostics);
+            case "failed" -> toFailure(detail.isEmpty() ? callDescription + " failed without a detail" : detail, diagnostics);
             default ->
-                failure(
-                        subject
+                toFailure(
+                        callDescription
                                 + " must print one JSON object whose state is absent, underway, present, stopped or failed"
-                                + "\nStandard output: " + (output.isBlank() ? "empty" : forDisplay(output, order)),
+                                + "\nStandard output: " + (output.isBlank() ? "empty" : sanitizeForDisplay(output, order)),
                         diagnostics);
         };
     }
 
-    private static ProvisionState failure(String reason, String diagnostics) {
+    private static ProvisionState toFailure(String reason, String diagnostics) {
         return new ProvisionState.Failed(diagnostics.isEmpty() ? reason : reason + "\nStandard error: " + diagnostics);
     }
 
-    private static String subject(String verb, OrderDocument order) {
+    private static String describeCall(String verb, OrderDocument order) {
         return "'" + verb + "' for " + order.node();
     }
 
     /** Masks secrets before it shortens the text, so that a cut cannot leave half of one. */
-    private String forDisplay(String text, OrderDocument order) {
+    private String sanitizeForDisplay(String text, OrderDocument order) {
         String plain = environment
-                .mask(text, order.secrets())
+                .maskSecrets(text, order.secrets())
                 .replaceAll("\\e\\[[0-9;]*[A-Za-z]|[\\p{Cntrl}&&[^\\n\\t]]", "")
                 .strip();
-        return plain.length() <= MOST_CHARACTERS_SHOWN
+        return plain.length() <= MAX_CHARACTERS_SHOWN
                 ? plain
-                : "…" + plain.substring(plain.length() - MOST_CHARACTERS_SHOWN);
+                : "…" + plain.substring(plain.length() - MAX_CHARACTERS_SHOWN);
     }
 
-    private static String readEnd(Path file) throws IOException {
+    private static String readTail(Path file) throws IOException {
         try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            channel.position(Math.max(0, channel.size() - MOST_BYTES_READ));
-            return new String(Channels.newInputStream(channel).readNBytes(MOST_BYTES_READ), StandardCharsets.UTF_8);
+            channel.position(Math.max(0, channel.size() - MAX_BYTES_READ));
+            return new String(Channels.newInputStream(channel).readNBytes(MAX_BYTES_READ), StandardCharsets.UTF_8);
         }
     }
 }

@@ -27,13 +27,13 @@ final class CassandraFiles {
 
     private CassandraFiles() {}
 
-    static Map<String, String> of(NodeOrder order) {
+    static Map<String, String> render(NodeOrder order) {
         Map<String, String> placement = Map.of(
                 "dc", order.placement().datacenter(), "rack", order.placement().rack());
-        return Map.of("cassandra.yaml", yaml(order), "cassandra-rackdc.properties", PropertiesText.of(placement));
+        return Map.of("cassandra.yaml", renderYaml(order), "cassandra-rackdc.properties", PropertiesText.format(placement));
     }
 
-    private static String yaml(NodeOrder order) {
+    private static String renderYaml(NodeOrder order) {
         Map<String, String> settings = EarlierOrders.completeCassandra(order);
         for (String service : List.of("listen", "rpc")) {
             if (!settings.containsKey(service + "_interface")) {
@@ -48,14 +48,14 @@ final class CassandraFiles {
             settings.putIfAbsent(SEED_PROVIDER + "." + CLASS_NAME, "org.apache.cassandra.locator.SimpleSeedProvider");
             settings.putIfAbsent(SEED_PROVIDER + "." + PARAMETERS + ".seeds", seeds);
         });
-        Mapping root = new Mapping();
+        YamlNode root = new YamlNode();
         settings.forEach(root::put);
         StringBuilder yaml = new StringBuilder();
         root.children.forEach((key, child) -> {
             if (key.equals(SEED_PROVIDER) && !child.children.isEmpty()) {
                 writeSeedProvider(yaml, child);
             } else {
-                write(yaml, "", key, child, key.equals("cluster_name"));
+                writeEntry(yaml, "", key, child, key.equals("cluster_name"));
             }
         });
         return yaml.toString();
@@ -64,27 +64,27 @@ final class CassandraFiles {
     /**
      * Writes the seed provider in the list syntax of Cassandra's own template, which tools that edit the seeds expect.
      */
-    private static void writeSeedProvider(StringBuilder yaml, Mapping provider) {
+    private static void writeSeedProvider(StringBuilder yaml, YamlNode provider) {
         yaml.append(SEED_PROVIDER + ":\n");
         String dash = "  - ";
-        for (Map.Entry<String, Mapping> entry : provider.children.entrySet()) {
+        for (Map.Entry<String, YamlNode> entry : provider.children.entrySet()) {
             if (entry.getKey().equals(PARAMETERS)) {
                 yaml.append(dash).append(PARAMETERS + ":\n");
                 String parameterDash = "      - ";
-                for (Map.Entry<String, Mapping> parameter :
+                for (Map.Entry<String, YamlNode> parameter :
                         entry.getValue().children.entrySet()) {
-                    write(yaml, parameterDash, parameter.getKey(), parameter.getValue(), true);
+                    writeEntry(yaml, parameterDash, parameter.getKey(), parameter.getValue(), true);
                     parameterDash = " ".repeat(parameterDash.length());
                 }
             } else {
-                write(yaml, dash, entry.getKey(), entry.getValue(), false);
+                writeEntry(yaml, dash, entry.getKey(), entry.getValue(), false);
             }
             dash = " ".repeat(dash.length());
         }
     }
 
     /** Writes one key. With {@code isText} a value stays a string, even if it reads like a number or a list. */
-    private static void write(StringBuilder yaml, String indent, String key, Mapping node, boolean isText) {
+    private static void writeEntry(StringBuilder yaml, String indent, String key, YamlNode node, boolean isText) {
         yaml.append(indent)
                 .append(PLAIN.matcher(key).matches() ? key : quote(key))
                 .append(':');
@@ -104,7 +104,7 @@ final class CassandraFiles {
         node.children.entrySet().stream()
                 .sorted(Comparator.comparing(child -> node.countAncestors(child.getValue())))
                 .forEachOrdered(child ->
-                        write(yaml, indent + INDENT, child.getKey(), child.getValue(), key.equals(PARAMETERS)));
+                        writeEntry(yaml, indent + INDENT, child.getKey(), child.getValue(), key.equals(PARAMETERS)));
     }
 
     private static String quote(String value) {
@@ -116,18 +116,18 @@ final class CassandraFiles {
     }
 
     /** One level of the YAML document. */
-    private static final class Mapping {
+    private static final class YamlNode {
 
-        private final Map<String, Mapping> children = new TreeMap<>();
+        private final Map<String, YamlNode> children = new TreeMap<>();
         private String value = "";
 
         /**
          * Counts the configurations from which a child inherits. A memtable configuration must be written after its
          * parent.
          */
-        int countAncestors(Mapping child) {
+        int countAncestors(YamlNode child) {
             int ancestors = 0;
-            Mapping parent = child.children.get("inherits");
+            YamlNode parent = child.children.get("inherits");
             while (parent != null && ancestors < children.size()) {
                 ancestors++;
                 parent = children.getOrDefault(parent.value, parent).children.get("inherits");
@@ -137,12 +137,12 @@ final class CassandraFiles {
 
         void put(String dottedKey, String text) {
             String[] path = dottedKey.split("\\.", 2);
-            Mapping child = children.computeIfAbsent(path[0], unused -> new Mapping());
+            YamlNode child = children.computeIfAbsent(path[0], unused -> new YamlNode());
             if (path.length == 1) {
                 child.value = text;
             } else if (path[0].equals(PARAMETERS)) {
                 // The name of a parameter may contain dots.
-                child.children.computeIfAbsent(path[1], unused -> new Mapping()).value = text;
+                child.children.computeIfAbsent(path[1], unused -> new YamlNode()).value = text;
             } else {
                 child.put(path[1], text);
             }

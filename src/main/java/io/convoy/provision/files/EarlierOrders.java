@@ -42,7 +42,7 @@ final class EarlierOrders {
     /** Adds the rack and plain-text listeners. Secured listeners cannot be derived: the order has none of their settings. */
     static Map<String, String> completeKafka(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
-        if (!settings.containsKey(NodeOrder.NUMBER)
+        if (!settings.containsKey(NodeOrder.NODE_ID_KEY)
                 || Stream.of("listeners", "advertised.listeners", "host.name", "port")
                         .anyMatch(settings::containsKey)) {
             return settings;

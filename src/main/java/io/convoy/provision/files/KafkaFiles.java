@@ -20,11 +20,11 @@ final class KafkaFiles {
      * Returns {@code mm2.properties}, or {@code server.properties} and for KRaft {@code storage-format.args}: the arguments that follow
      * {@code kafka-storage.sh format --config server.properties}.
      */
-    static Map<String, String> of(NodeOrder order) {
+    static Map<String, String> render(NodeOrder order) {
         if (!order.software().equals("kafka")) {
-            return Map.of("mm2.properties", PropertiesText.of(order.settings()));
+            return Map.of("mm2.properties", PropertiesText.format(order.settings()));
         }
-        String properties = PropertiesText.of(serverProperties(EarlierOrders.completeKafka(order)));
+        String properties = PropertiesText.format(serverProperties(EarlierOrders.completeKafka(order)));
         return order.settings().containsKey(CLUSTER_ID) && !isOnZooKeeper(order.settings())
                 ? Map.of("server.properties", properties, "storage-format.args", formatArguments(order.settings()))
                 : Map.of("server.properties", properties);
@@ -38,7 +38,7 @@ final class KafkaFiles {
         properties.remove("broker.rack", "");
         if (isOnZooKeeper(settings)) {
             // Before 3.1 a broker in ZooKeeper mode ignores node.id and generates an id.
-            Optional.ofNullable(properties.remove(NodeOrder.NUMBER))
+            Optional.ofNullable(properties.remove(NodeOrder.NODE_ID_KEY))
                     .ifPresent(id -> properties.putIfAbsent("broker.id", id));
         }
         if (!properties.containsKey("log.dir")) {

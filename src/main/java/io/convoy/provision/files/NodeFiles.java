@@ -11,15 +11,15 @@ public final class NodeFiles {
     private NodeFiles() {}
 
     /** Returns the content of each file by name. The map is empty for an order that only stops or deletes a node. */
-    public static Map<String, String> of(NodeOrder order) {
-        if (Set.of(NodeOrder.NUMBER).containsAll(order.settings().keySet())) {
+    public static Map<String, String> render(NodeOrder order) {
+        if (Set.of(NodeOrder.NODE_ID_KEY).containsAll(order.settings().keySet())) {
             return Map.of();
         }
         return new TreeMap<>(
                 switch (order.software()) {
-                    case "cassandra" -> CassandraFiles.of(order);
-                    case "kafka", "mirror-maker" -> KafkaFiles.of(order);
-                    case "zookeeper" -> ZooKeeperFiles.of(order);
+                    case "cassandra" -> CassandraFiles.render(order);
+                    case "kafka", "mirror-maker" -> KafkaFiles.render(order);
+                    case "zookeeper" -> ZooKeeperFiles.render(order);
                     default -> Map.<String, String>of();
                 });
     }

@@ -28,7 +28,7 @@ public record OrderDocument(
         Map<String, String> files) {
 
     public static OrderDocument of(NodeOrder order) {
-        Map<String, String> files = NodeFiles.of(order);
+        Map<String, String> files = NodeFiles.render(order);
         List<String> secrets = Stream.concat(order.settings().values().stream(), files.values().stream())
                 .flatMap(text -> Provisioning.SECRET_REFERENCE.matcher(text).results())
                 .map(reference -> reference.group(1))
@@ -50,9 +50,9 @@ public record OrderDocument(
 
     /** Returns a copy without configuration, for stopping or deleting the node. */
     public OrderDocument withoutConfiguration() {
-        Map<String, String> number = new TreeMap<>(settings);
-        number.keySet().retainAll(Set.of(NodeOrder.NUMBER));
+        Map<String, String> idSetting = new TreeMap<>(settings);
+        idSetting.keySet().retainAll(Set.of(NodeOrder.NODE_ID_KEY));
         return new OrderDocument(
-                cluster, node, placement, address, software, version, number, ports, List.of(), Map.of());
+                cluster, node, placement, address, software, version, idSetting, ports, List.of(), Map.of());
     }
 }

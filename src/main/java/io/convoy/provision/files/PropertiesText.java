@@ -10,7 +10,7 @@ final class PropertiesText {
     private PropertiesText() {}
 
     /** Returns one line per setting, sorted by key. */
-    static String of(Map<String, String> settings) {
+    static String format(Map<String, String> settings) {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(settings).forEach((key, value) -> text.append(escape(key).replaceAll("[ =:#!]", "\\\\$0"))
                 .append('=')

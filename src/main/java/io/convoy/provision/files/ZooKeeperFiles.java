@@ -11,7 +11,7 @@ final class ZooKeeperFiles {
      * Defaults for the settings that a quorum member needs in order to start. Plans leave the directory to {@code
      * target.settings}, and plans of earlier releases set none of these.
      */
-    private static final Map<String, String> REQUIRED = Map.of(
+    private static final Map<String, String> REQUIRED_DEFAULTS = Map.of(
             "dataDir", "/var/lib/zookeeper",
             "tickTime", "2000",
             "initLimit", "10",
@@ -20,13 +20,13 @@ final class ZooKeeperFiles {
 
     private ZooKeeperFiles() {}
 
-    static Map<String, String> of(NodeOrder order) {
+    static Map<String, String> render(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
-        String id = settings.remove(NodeOrder.NUMBER);
+        String id = settings.remove(NodeOrder.NODE_ID_KEY);
         if (id == null) {
-            throw new IllegalArgumentException("The order for " + order.node() + " lacks " + NodeOrder.NUMBER);
+            throw new IllegalArgumentException("The order for " + order.node() + " lacks " + NodeOrder.NODE_ID_KEY);
         }
-        REQUIRED.forEach(settings::putIfAbsent);
-        return Map.of("zoo.cfg", PropertiesText.of(settings), "myid", id + "\n");
+        REQUIRED_DEFAULTS.forEach(settings::putIfAbsent);
+        return Map.of("zoo.cfg", PropertiesText.format(settings), "myid", id + "\n");
     }
 }

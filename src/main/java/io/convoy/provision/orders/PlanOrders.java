@@ -7,7 +7,7 @@ import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.review.PlanRevision;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.OrderSource;
 import io.quarkus.arc.All;
@@ -20,11 +20,11 @@ import java.util.Optional;
 @ApplicationScoped
 public class PlanOrders {
 
-    private final Plans plans;
+    private final PlanService plans;
     private final Runs runs;
     private final List<OrderSource> sources;
 
-    PlanOrders(Plans plans, Runs runs, @All List<OrderSource> sources) {
+    PlanOrders(PlanService plans, Runs runs, @All List<OrderSource> sources) {
         this.plans = plans;
         this.runs = runs;
         this.sources = sources;
@@ -40,23 +40,23 @@ public class PlanOrders {
     /**
      * Returns the orders of the plan that the cluster's active run follows, or else of its newest plan, in step order.
      */
-    public List<PlannedOrder> of(Cluster cluster) {
+    public List<PlannedOrder> listOrders(Cluster cluster) {
         PlanRevision plan = runs.latest(cluster.name())
                 .filter(run -> !run.state().isFinal())
-                .map(run -> plans.find(cluster.name(), run.planRevision()))
-                .orElseGet(() -> plans.find(cluster.name(), Plans.LATEST));
+                .map(run -> plans.requireRevision(cluster.name(), run.planRevision()))
+                .orElseGet(() -> plans.requireRevision(cluster.name(), PlanService.LATEST));
         List<PlannedOrder> orders = new ArrayList<>();
         for (PlannedStep step : plan.plan().steps()) {
-            boolean starts = step.apply() instanceof ProvisionNodes;
-            findNodes(step.apply()).ifPresent(provision -> provision
+            boolean startsNodes = step.apply() instanceof ProvisionNodes;
+            findOrderedNodes(step.apply()).ifPresent(provision -> provision
                     .nodes()
                     .forEach(node -> orders.add(
-                            new PlannedOrder(plan, step.id(), !starts, NodeOrder.of(cluster, provision, node)))));
+                            new PlannedOrder(plan, step.id(), !startsNodes, NodeOrder.of(cluster, provision, node)))));
         }
         return orders;
     }
 
-    private Optional<ProvisionNodes> findNodes(Step step) {
+    private Optional<ProvisionNodes> findOrderedNodes(Step step) {
         return step instanceof ProvisionNodes provision
                 ? Optional.of(provision)
                 : sources.stream()

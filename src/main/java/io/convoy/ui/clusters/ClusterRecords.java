@@ -7,7 +7,7 @@ import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.NodeStatuses;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.wave.people.Explanation;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -20,7 +20,7 @@ class ClusterRecords {
     private final NodeStatuses statuses;
     private final SchemaPermits permits;
     private final OperatorFreezes freezes;
-    private final Plans plans;
+    private final PlanService plans;
     private final Runs runs;
     private final ClusterHistory history;
 
@@ -28,7 +28,7 @@ class ClusterRecords {
             NodeStatuses statuses,
             SchemaPermits permits,
             OperatorFreezes freezes,
-            Plans plans,
+            PlanService plans,
             Runs runs,
             ClusterHistory history) {
         this.statuses = statuses;
@@ -47,13 +47,13 @@ class ClusterRecords {
                 statuses.lastSeen(cluster),
                 permits.open(cluster.name()),
                 freezes.find(cluster.name()),
-                plans.revisions(cluster.name()),
-                plans.approval(cluster.name()),
+                plans.listRevisions(cluster.name()),
+                plans.findActiveApproval(cluster.name()),
                 runs.of(cluster.name()),
                 history.listRecentChanges(cluster.name()));
     }
 
     Optional<List<String>> clients(Cluster cluster) {
-        return plans.clients(cluster);
+        return plans.describeClients(cluster);
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.database.KeyedTasksFactory;
 import io.convoy.database.KeyedTasks;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +26,10 @@ class PlanRounds {
     private static final int AT_ONCE = 4;
     private static final int PATIENCE_SECONDS = 20;
 
-    private final Plans plans;
+    private final PlanService plans;
     private final KeyedTasks<Integer> lanes;
 
-    PlanRounds(Plans plans, KeyedTasksFactory background) {
+    PlanRounds(PlanService plans, KeyedTasksFactory background) {
         this.plans = plans;
         this.lanes = background.create("Creating plans in worker");
     }
@@ -49,7 +49,7 @@ class PlanRounds {
     private void make(Queue<ClusterName> waiting, Map<ClusterName, Optional<String>> ends, Actor by) {
         for (ClusterName next = waiting.poll(); next != null; next = waiting.poll()) {
             ClusterName cluster = next;
-            ends.put(cluster, BulkResult.attempt(cluster, () -> plans.make(cluster, by)));
+            ends.put(cluster, BulkResult.attempt(cluster, () -> plans.createPlan(cluster, by)));
         }
     }
 }

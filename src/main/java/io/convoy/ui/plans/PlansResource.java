@@ -7,8 +7,8 @@ import io.convoy.api.program.SeenAgenda;
 import io.convoy.identity.roles.Permission;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanComment;
-import io.convoy.plan.review.PlanComments;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanCommentService;
+import io.convoy.plan.review.PlanService;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
@@ -35,11 +35,11 @@ class PlansResource {
 
     private final Pages pages;
     private final SeenAgenda agenda;
-    private final Plans plans;
-    private final PlanComments comments;
+    private final PlanService plans;
+    private final PlanCommentService comments;
     private final CallerRights rights;
 
-    PlansResource(Pages pages, SeenAgenda agenda, Plans plans, PlanComments comments, CallerRights rights) {
+    PlansResource(Pages pages, SeenAgenda agenda, PlanService plans, PlanCommentService comments, CallerRights rights) {
         this.pages = pages;
         this.agenda = agenda;
         this.plans = plans;
@@ -65,7 +65,7 @@ class PlansResource {
     @Operation(hidden = true)
     public TemplateInstance page() {
         PageView page = pages.of(Section.PLANS, "Plans");
-        List<Approval> approvals = plans.standingApprovals().values().stream()
+        List<Approval> approvals = plans.findActiveApprovals().values().stream()
                 .filter(approval -> rights.see(approval.cluster()))
                 .sorted(Comparator.comparing(Approval::at).reversed())
                 .toList();
@@ -74,7 +74,7 @@ class PlansResource {
                 agenda.present().items().stream()
                         .filter(item -> ABOUT_PLANS.contains(item.kind()))
                         .toList(),
-                comments.open().stream()
+                comments.findAllOpen().stream()
                         .filter(comment -> rights.see(comment.cluster()))
                         .toList(),
                 approvals.stream().limit(MOST_SHOWN).toList(),

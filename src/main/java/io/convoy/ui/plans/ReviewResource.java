@@ -8,10 +8,10 @@ import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
 import io.convoy.identity.roles.Permission;
-import io.convoy.plan.review.PlanComments;
-import io.convoy.plan.review.PlanReviews;
+import io.convoy.plan.review.PlanCommentService;
+import io.convoy.plan.review.PlanReviewAssembler;
 import io.convoy.plan.review.PlanRevision;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
@@ -37,17 +37,17 @@ import org.jspecify.annotations.Nullable;
 class ReviewResource {
 
     private final Pages pages;
-    private final Plans plans;
-    private final PlanReviews reviews;
-    private final PlanComments comments;
+    private final PlanService plans;
+    private final PlanReviewAssembler reviews;
+    private final PlanCommentService comments;
     private final FourEyes fourEyes;
     private final CallerIdentity caller;
 
     ReviewResource(
             Pages pages,
-            Plans plans,
-            PlanReviews reviews,
-            PlanComments comments,
+            PlanService plans,
+            PlanReviewAssembler reviews,
+            PlanCommentService comments,
             FourEyes fourEyes,
             CallerIdentity caller) {
         this.pages = pages;
@@ -67,7 +67,7 @@ class ReviewResource {
     @Operation(hidden = true)
     public TemplateInstance page(@PathParam("name") ClusterName name, @PathParam("revision") String revision) {
         PageView page = pages.of(Section.PLANS, "Plan of " + name).still();
-        return new ReviewPage(page, new ReviewView(reviews.of(plans.find(name, revision))));
+        return new ReviewPage(page, new ReviewView(reviews.assembleReview(plans.requireRevision(name, revision))));
     }
 
     @POST
@@ -81,7 +81,7 @@ class ReviewResource {
             @FormParam("text") @Nullable String text) {
         Optional<StepId> about =
                 Optional.ofNullable(step).filter(id -> !id.isBlank()).map(StepId::parse);
-        comments.add(plans.find(name, revision), about, text == null ? "" : text, caller.actor());
+        comments.addComment(plans.requireRevision(name, revision), about, text == null ? "" : text, caller.actor());
         return back(name, revision, about.map(StepId::value).orElse("comments"), "Your comment was added");
     }
 
@@ -94,7 +94,7 @@ class ReviewResource {
             @PathParam("revision") String revision,
             @PathParam("id") long id,
             @FormParam("answer") @Nullable String answer) {
-        comments.resolve(name, id, answer == null ? "" : answer, caller.actor());
+        comments.resolveComment(name, id, answer == null ? "" : answer, caller.actor());
         return back(name, revision, "comment-" + id, "The comment is resolved");
     }
 
@@ -107,9 +107,9 @@ class ReviewResource {
             @PathParam("revision") String revision,
             @FormParam("digest") @Nullable String digest,
             @FormParam("comment") @Nullable String comment) {
-        PlanRevision plan = plans.find(name, revision);
+        PlanRevision plan = plans.requireRevision(name, revision);
         fourEyes.beforeApproval(plan);
-        plans.approve(name, plan.revision(), digest(digest), comment == null ? "" : comment, caller.actor());
+        plans.approvePlan(name, plan.revision(), digest(digest), comment == null ? "" : comment, caller.actor());
         return back(name, revision, "page", "Revision " + plan.revision() + " of the plan of " + name + " is approved");
     }
 
@@ -126,7 +126,7 @@ class ReviewResource {
     @Needs(Permission.PLAN_APPROVE)
     @Operation(hidden = true)
     public Response withdraw(@PathParam("name") ClusterName name, @PathParam("revision") String revision) {
-        plans.withdraw(name, plans.find(name, revision).revision(), caller.actor());
+        plans.withdrawApproval(name, plans.requireRevision(name, revision).revision(), caller.actor());
         return back(name, revision, "page", "The approval of the plan of " + name + " is withdrawn");
     }
 

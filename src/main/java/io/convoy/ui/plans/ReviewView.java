@@ -2,7 +2,7 @@ package io.convoy.ui.plans;
 
 import io.convoy.base.StepId;
 import io.convoy.plan.form.PlanDocument;
-import io.convoy.plan.form.PlanDocument.Alike;
+import io.convoy.plan.form.PlanDocument.StepGroup;
 import io.convoy.plan.form.PlanDocument.StepText;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Overview;
@@ -76,7 +76,7 @@ final class ReviewView {
     }
 
     public Duration ofPeople() {
-        return review.document().ofPeople();
+        return review.document().expectedOperatorWait();
     }
 
     public int steps() {
@@ -105,7 +105,7 @@ final class ReviewView {
 
     /** Returns the comments on the plan as a whole. */
     public List<PlanComment> comments() {
-        return review.comments(Optional.empty());
+        return review.findCommentsOn(Optional.empty());
     }
 
     public List<Stage> stages() {
@@ -129,13 +129,13 @@ final class ReviewView {
                 chapter.groups().stream().map(this::group).toList());
     }
 
-    private Group group(Alike alike) {
-        return new Group(rows(alike.whole()), rows(alike.folded()));
+    private Group group(StepGroup alike) {
+        return new Group(rows(alike.detailedSteps()), rows(alike.summarisedSteps()));
     }
 
     private List<StepRow> rows(List<StepText> steps) {
         return steps.stream()
-                .map(step -> new StepRow(step, approved.contains(step.id()), review.comments(Optional.of(step.id()))))
+                .map(step -> new StepRow(step, approved.contains(step.id()), review.findCommentsOn(Optional.of(step.id()))))
                 .toList();
     }
 
@@ -144,11 +144,11 @@ final class ReviewView {
     }
 
     public List<RawString> felt() {
-        return review.document().felt().stream().map(StepRow::html).toList();
+        return review.document().clientImpacts().stream().map(StepRow::html).toList();
     }
 
     public List<RawString> beyond() {
-        return review.document().beyond().stream().map(StepRow::html).toList();
+        return review.document().residualRisks().stream().map(StepRow::html).toList();
     }
 
     public List<Change> changes() {
@@ -162,8 +162,8 @@ final class ReviewView {
     }
 
     private static String words(PlanDifference.FieldChange field) {
-        return field.pointer() + ": " + field.then().orElse("absent") + " → "
-                + field.now().orElse("gone");
+        return field.pointer() + ": " + field.oldValue().orElse("absent") + " → "
+                + field.newValue().orElse("gone");
     }
 
     /** Returns the facts about the cluster that have changed since the approved revision was created. */

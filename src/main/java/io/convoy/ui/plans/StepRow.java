@@ -1,6 +1,6 @@
 package io.convoy.ui.plans;
 
-import io.convoy.plan.form.MarkedText;
+import io.convoy.plan.form.InlineMarkup;
 import io.convoy.plan.form.PlanDocument.StepText;
 import io.convoy.plan.review.PlanComment;
 import io.quarkus.qute.RawString;
@@ -36,11 +36,11 @@ record StepRow(StepText text, boolean approved, List<PlanComment> comments) {
 
     /** Describes the result of the step's undo or, if it has none, why not. */
     public RawString undo() {
-        return html(text.undone().map(state -> state + " ").orElse("") + text.undoNote());
+        return html(text.undoResult().map(state -> state + " ").orElse("") + text.undoNote());
     }
 
     public boolean canBeUndone() {
-        return text.undone().isPresent();
+        return text.undoResult().isPresent();
     }
 
     public Duration expected() {
@@ -48,6 +48,6 @@ record StepRow(StepText text, boolean approved, List<PlanComment> comments) {
     }
 
     static RawString html(String words) {
-        return new RawString(MarkedText.html(words));
+        return new RawString(InlineMarkup.toHtml(words));
     }
 }

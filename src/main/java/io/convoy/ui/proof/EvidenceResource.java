@@ -48,7 +48,7 @@ class EvidenceResource {
     @Operation(hidden = true)
     public TemplateInstance page(@PathParam("name") ClusterName name) {
         PageView page = pages.of(Section.EVIDENCE, "Evidence of " + name);
-        return new EvidencePageOf(page, name.value(), new RawString(EvidencePage.body(document(name))));
+        return new EvidencePageOf(page, name.value(), new RawString(EvidencePage.renderBody(document(name))));
     }
 
     @GET
@@ -58,13 +58,13 @@ class EvidenceResource {
     public Response report(@PathParam("name") ClusterName name, @PathParam("form") String form) {
         EvidenceDocument document = document(name);
         boolean page = form.equals("html");
-        return Response.ok(page ? EvidencePage.of(document) : document.json())
+        return Response.ok(page ? EvidencePage.renderPage(document) : document.json())
                 .type(page ? MediaType.TEXT_HTML : MediaType.APPLICATION_JSON)
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"evidence-" + name + "." + form + "\"")
                 .build();
     }
 
     private EvidenceDocument document(ClusterName name) {
-        return reports.of(name, caller.actor());
+        return reports.createReport(name, caller.actor());
     }
 }

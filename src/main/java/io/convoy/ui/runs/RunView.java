@@ -76,7 +76,7 @@ record RunView(
     private static Optional<Question> question(Run run, StepReport at) {
         if (at.findRequest(run.state())
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
-                .filter(request -> !at.planned().apply().asksPerson())
+                .filter(request -> !at.planned().apply().waitsForOperator())
                 .isPresent()) {
             return Optional.of(new Question(
                     at.planned().id().value(),
@@ -85,7 +85,7 @@ record RunView(
         }
         boolean back = run.state().currentDirection() == RunState.Direction.BACK;
         Optional<Step> step = run.state().currentDirection().selectStep(at.planned());
-        return step.filter(Step::asksPerson)
+        return step.filter(Step::waitsForOperator)
                 // Keep the question during each poll too, or the form would vanish while the operator is typing.
                 .filter(asking -> run.state().isDriven())
                 .map(asking -> new Question(

@@ -5,7 +5,7 @@ import io.convoy.base.Refusal;
 import io.convoy.execution.run.Run;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.review.Approval;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.Optional;
@@ -15,28 +15,28 @@ import java.util.Set;
 @ApplicationScoped
 public class ApprovedPlans {
 
-    private final Plans plans;
+    private final PlanService plans;
     private final MissingPeople people;
 
-    ApprovedPlans(Plans plans, MissingPeople people) {
+    ApprovedPlans(PlanService plans, MissingPeople people) {
         this.plans = plans;
         this.people = people;
     }
 
     Optional<Approval> approved(ClusterName cluster) {
-        return plans.approval(cluster);
+        return plans.findActiveApproval(cluster);
     }
 
     /** Reads which clusters currently have a plan and an approval. */
     Obstacles obstacles() {
-        return new Obstacles(plans.planned(), plans.standingApprovals());
+        return new Obstacles(plans.findPlannedClusters(), plans.findActiveApprovals());
     }
 
     /** Reads the cluster and returns why its approved plan is stale, or empty if the plan is up to date. */
     public Optional<String> staleness(ClusterName cluster) {
         try {
-            return approved(cluster).flatMap(approval -> plans.staleness(cluster, approval.revision())
-                    .objection());
+            return approved(cluster).flatMap(approval -> plans.checkStaleness(cluster, approval.revision())
+                    .findRejectionReason());
         } catch (Refusal e) {
             return Optional.of(e.detail());
         }
@@ -46,7 +46,7 @@ public class ApprovedPlans {
      * Returns the first blocking finding of the cluster's latest plan, or empty if there is no such finding or no plan.
      */
     public Optional<String> blocker(ClusterName cluster) {
-        return plans.latest(cluster).stream()
+        return plans.findLatest(cluster).stream()
                 .flatMap(revision -> revision.plan().findings().stream())
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .findFirst()

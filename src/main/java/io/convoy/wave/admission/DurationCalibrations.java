@@ -60,7 +60,7 @@ public class DurationCalibrations {
         return DurationCalibration.learned(
                 steps.stream().flatMap(DurationCalibrations::ratios).toList(),
                 steps.stream()
-                        .filter(step -> !step.planned().apply().interruptible())
+                        .filter(step -> !step.planned().apply().canBeInterrupted())
                         .flatMap(DurationCalibrations::ratios)
                         .toList());
     }

@@ -63,7 +63,7 @@ class StepGuard implements StartPermission {
     }
 
     private static NextStep next(UpcomingStep ahead) {
-        return new NextStep(ahead.planned().apply().interruptible(), ahead.begun(), ahead.longest(), ahead.isWayBack());
+        return new NextStep(ahead.planned().apply().canBeInterrupted(), ahead.begun(), ahead.longest(), ahead.isWayBack());
     }
 
     /**

@@ -80,7 +80,7 @@ public class Explanations {
 
     private static NextStep next(Run run, StepReport step) {
         return new NextStep(
-                step.planned().apply().interruptible(),
+                step.planned().apply().canBeInterrupted(),
                 step.status() != Status.PENDING,
                 step.planned().expected(),
                 run.state() instanceof RunState.Active at && at.direction() == Direction.BACK);

@@ -4,7 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
 import io.convoy.plan.review.Approval;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.simulation.run.StepSchedule;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
@@ -21,16 +21,16 @@ class PlannedCourses {
 
     private static final int MOST = 2_000;
 
-    private final Plans plans;
+    private final PlanService plans;
     private final Map<Digest, StepSchedule> known = new ConcurrentHashMap<>();
 
-    PlannedCourses(Plans plans) {
+    PlannedCourses(PlanService plans) {
         this.plans = plans;
     }
 
     /** Returns the schedule of each cluster whose approved plan is readable. */
     Map<ClusterName, StepSchedule> all() {
-        Map<ClusterName, Approval> approvals = plans.standingApprovals();
+        Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
         Map<ClusterName, StepSchedule> courses = new HashMap<>();
         if (approvals.size() <= MOST) {
             known.keySet()
@@ -47,7 +47,7 @@ class PlannedCourses {
         }
         try {
             StepSchedule course = StepSchedules.of(
-                    plans.find(approval.cluster(), approval.revision()).plan().steps());
+                    plans.requireRevision(approval.cluster(), approval.revision()).plan().steps());
             known.put(approval.digest(), course);
             return Optional.of(course);
         } catch (Refusal e) {

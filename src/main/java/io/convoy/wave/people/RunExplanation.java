@@ -80,7 +80,7 @@ final class RunExplanation {
                 .orElse("its first step");
         Optional<Step> current =
                 step.flatMap(one -> run.state().currentDirection().selectStep(one.planned()));
-        if (current.filter(Step::asksPerson).isPresent()) {
+        if (current.filter(Step::waitsForOperator).isPresent()) {
             // The command refuses to pass the point of no return unless the step is named.
             String named = current.get() instanceof GeneralStep.PointOfNoReturn
                     ? " " + step.orElseThrow().planned().id()

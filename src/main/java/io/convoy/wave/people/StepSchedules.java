@@ -91,7 +91,7 @@ class StepSchedules {
         if (planned.apply() instanceof GeneralStep.PointOfNoReturn) {
             return Leg.ofNoReturn(step, planned.expected());
         }
-        return planned.apply().interruptible()
+        return planned.apply().canBeInterrupted()
                 ? Leg.interruptible(step, planned.expected(), SPREAD)
                 : Leg.atomic(step, planned.expected(), SPREAD);
     }

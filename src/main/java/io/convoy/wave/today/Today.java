@@ -5,7 +5,7 @@ import io.convoy.execution.engine.Runs;
 import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
-import io.convoy.plan.review.Plans;
+import io.convoy.plan.review.PlanService;
 import io.convoy.program.decide.Admission;
 import io.convoy.program.decide.Decision.Withheld;
 import io.convoy.program.decide.Phase;
@@ -28,11 +28,11 @@ public class Today {
 
     private final WaveReports reports;
     private final Runs runs;
-    private final Plans plans;
+    private final PlanService plans;
     private final Subscribers subscribers;
     private final ForbiddenSubscribers forbidden;
 
-    Today(WaveReports reports, Runs runs, Plans plans, Subscribers subscribers, ForbiddenSubscribers forbidden) {
+    Today(WaveReports reports, Runs runs, PlanService plans, Subscribers subscribers, ForbiddenSubscribers forbidden) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
@@ -74,7 +74,7 @@ public class Today {
                                 .filter(member -> situation.of(member).phase() == Phase.ROLLED_BACK)
                                 .flatMap(member -> runs.latest(member.cluster()).stream())
                                 .flatMap(run -> ofRuns.of(run, false, Optional.empty()).stream()),
-                        new PlanMatters(plans.planned(), followers).of(roster, situation),
+                        new PlanMatters(plans.findPlannedClusters(), followers).of(roster, situation),
                         new ProgramMatters(roster, situation, followers).of(withheld),
                         subscribers.reports().stream()
                                 .flatMap(report ->

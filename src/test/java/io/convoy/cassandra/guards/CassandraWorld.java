@@ -161,7 +161,7 @@ final class CassandraWorld implements ModelWorld {
         } else if (step instanceof DetachCluster) {
             PlanQueries.listRetiredDatacenters(plan)
                     .forEach(old -> ring.alter(
-                            "reaper_db", ring.replication("reaper_db").without(old), false));
+                            "reaper_db", ring.replication("reaper_db").withoutDatacenter(old), false));
         } else if (step instanceof DeleteCluster) {
             // The guards see this deletion half done: its pods are down but still in the ring.
             boolean begins = PlanQueries.listNewDatacenters(plan).stream()
@@ -228,7 +228,7 @@ final class CassandraWorld implements ModelWorld {
                 || !ring.replication(keyspace).isPerDatacenter()) {
             return "none";
         }
-        ring.alter(keyspace, ring.replication(keyspace).with(datacenter, 2), false);
+        ring.alter(keyspace, ring.replication(keyspace).withReplicas(datacenter, 2), false);
         ring.write(keyspace, node);
         return keyspace + " is extended to " + datacenter;
     }
@@ -242,7 +242,7 @@ final class CassandraWorld implements ModelWorld {
         boolean isEmptyYet = PlanQueries.findFrom(plan, ring.furthestStep, VerifyDatacenter.class)
                 .anyMatch(step -> step.again().isEmpty() && step.datacenter().equals(datacenter));
         boolean isSimple = !ring.replication(keyspace).isPerDatacenter();
-        if (isEmptyYet || (!isSimple && ring.replication(keyspace).in(datacenter) == 0)) {
+        if (isEmptyYet || (!isSimple && ring.replication(keyspace).replicasIn(datacenter) == 0)) {
             return "none";
         }
         Write write = ring.write(keyspace, node);

@@ -99,7 +99,7 @@ public final class GuardScenarios {
                 .anyMatch(line -> line.contains("1 rows of tallies are equal"));
         // Writing while the new datacenter is no replica imitates a dropped update: there is no hint, no counter change
         // and no restart.
-        driver.complete(alter, new SetReplication("tallies", BOTH.without(NEW)));
+        driver.complete(alter, new SetReplication("tallies", BOTH.withoutDatacenter(NEW)));
         write(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
         driver.complete(alter, new SetReplication("tallies", BOTH));
 
@@ -114,12 +114,12 @@ public final class GuardScenarios {
                 driver.notes(),
                 new Waiver(StepObjection.waivable("table", "tallies.t", ""), "estimates", "test", Instant.now()));
         poll(withdrawal, Outcome.Done.class::isInstance);
-        assertThat(readReplication("tallies")).isEqualTo(BOTH.without(OLD));
+        assertThat(readReplication("tallies")).isEqualTo(BOTH.withoutDatacenter(OLD));
         assertThat(driver.notes().listMeasurements().toString()).contains("Table tallies.t is waived");
     }
 
     public void createAKeyspaceThatNoStepMoves() {
-        change("CREATE KEYSPACE sudden WITH replication = " + Cql.map(BOTH.without(NEW)));
+        change("CREATE KEYSPACE sudden WITH replication = " + Cql.map(BOTH.withoutDatacenter(NEW)));
         for (int index : List.of(2, 4)) {
             Position position = new Position(plan("busy"), index, Direction.FORWARD);
             StepContext context = new StepContext(
@@ -143,7 +143,7 @@ public final class GuardScenarios {
                     .isEqualTo(index == 4);
         }
         // An older plan may still name a datacenter that no longer exists.
-        driver.complete(alter, new SetReplication("sudden", BOTH.with("analytics", 1)));
+        driver.complete(alter, new SetReplication("sudden", BOTH.withReplicas("analytics", 1)));
         assertThat(readReplication("sudden")).isEqualTo(BOTH);
     }
 
@@ -161,7 +161,7 @@ public final class GuardScenarios {
                 new SetReplication("legacy", new Replication(Replication.SIMPLE, Map.of("replication_factor", 2))));
         assertThat(rig.ownIds("legacy.t", oldNode)).hasSizeLessThan(50);
         ChangePlan plan = plan(
-                draft(new SetReplication("legacy", BOTH.without(NEW))),
+                draft(new SetReplication("legacy", BOTH.withoutDatacenter(NEW))),
                 draft(new RepairKeyspace("legacy", List.of(OLD, NEW))));
 
         poll(new Position(plan, 0, Direction.FORWARD), Outcome.Done.class::isInstance);
@@ -232,7 +232,7 @@ public final class GuardScenarios {
         assertThat(listNames(poll(undo, GuardScenarios::hasStopped))).containsExactly("keyspace:shop@dc_new");
         assertThat(listNames(poll(new Position(undo.plan(), 3, Direction.FORWARD), GuardScenarios::hasStopped)))
                 .containsExactly("node:" + oldNode);
-        assertThat(driver.until(alter, new SetReplication("shop", BOTH.without(OLD)), GuardScenarios::hasStopped)
+        assertThat(driver.until(alter, new SetReplication("shop", BOTH.withoutDatacenter(OLD)), GuardScenarios::hasStopped)
                         .toString())
                 .as("a node that was shut down cleanly")
                 .contains("Start " + oldNode, "nodetool removenode");
@@ -245,7 +245,7 @@ public final class GuardScenarios {
 
         driver.complete(new RepairKeyspaceHandler(rig.links()), new RepairKeyspace("shop", List.of(OLD, NEW)));
         poll(undo, Outcome.Done.class::isInstance);
-        assertThat(readReplication("shop")).isEqualTo(BOTH.without(NEW));
+        assertThat(readReplication("shop")).isEqualTo(BOTH.withoutDatacenter(NEW));
         assertThat(rig.ids("shop.t", oldNode, ConsistencyLevel.LOCAL_QUORUM)).containsExactly(2);
     }
 
@@ -269,10 +269,10 @@ public final class GuardScenarios {
 
     private ChangePlan plan(String keyspace) {
         return plan(
-                draft(new SetReplication(keyspace, BOTH)).undoneBy(new SetReplication(keyspace, BOTH.without(NEW)), ""),
+                draft(new SetReplication(keyspace, BOTH)).undoneBy(new SetReplication(keyspace, BOTH.withoutDatacenter(NEW)), ""),
                 draft(comparison(keyspace, false)),
                 draft(new PointOfNoReturn("")),
-                draft(new SetReplication(keyspace, BOTH.without(OLD))),
+                draft(new SetReplication(keyspace, BOTH.withoutDatacenter(OLD))),
                 draft(new DecommissionNode(oldNode, OLD, true)));
     }
 
@@ -284,7 +284,7 @@ public final class GuardScenarios {
                 "",
                 List.of(),
                 List.of(),
-                StepDraft.numbered(List.of(steps)));
+                StepDraft.assignIds(List.of(steps)));
     }
 
     private static StepDraft draft(Step step) {

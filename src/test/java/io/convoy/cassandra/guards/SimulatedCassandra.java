@@ -100,7 +100,7 @@ final class SimulatedCassandra implements ClusterProofs {
                 .filter(node -> !node.isDeleted)
                 .map(node -> node.peer.datacenter())
                 .distinct()
-                .filter(datacenter -> replication(keyspace).in(datacenter) > 0)
+                .filter(datacenter -> replication(keyspace).replicasIn(datacenter) > 0)
                 .toList();
     }
 
@@ -126,7 +126,7 @@ final class SimulatedCassandra implements ClusterProofs {
                 write.lostWith = Replication.SIMPLE;
             } else if (before.isPerDatacenter() && next.isPerDatacenter()) {
                 List.copyOf(write.holders).stream()
-                        .filter(holder -> next.in(holder) == 0)
+                        .filter(holder -> next.replicasIn(holder) == 0)
                         .forEach(holder -> drop(write, holder));
             }
         }

@@ -46,7 +46,7 @@ public final class ReplicationModel {
         }
         if (change.keyspace().equals("system_auth") && replication.isPerDatacenter()) {
             for (String active : nodes.keySet()) {
-                require(replication.in(active) > 0, active + " has active nodes and must be in system_auth");
+                require(replication.replicasIn(active) > 0, active + " has active nodes and must be in system_auth");
             }
         }
         keyspaces.put(change.keyspace(), replication);
@@ -56,7 +56,7 @@ public final class ReplicationModel {
         int left = nodes.getOrDefault(leave.datacenter(), 0) - 1;
         require(left >= 0, "No node left in " + leave.datacenter());
         int needed = keyspaces.values().stream()
-                .mapToInt(each -> each.in(leave.datacenter()))
+                .mapToInt(each -> each.replicasIn(leave.datacenter()))
                 .max()
                 .orElse(0);
         require(leave.force() || left >= needed, "Not enough live nodes to maintain replication factor");

@@ -14,7 +14,7 @@ import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.preflight.ClusterMigration;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.CassandraCluster;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
@@ -80,7 +80,7 @@ public class AddDatacenterPlanTest {
 
         assertThat(model.nodes).doesNotContainKey("dc_old").containsKey("dc_new");
         model.keyspaces.forEach((name, replication) -> {
-            assertThat(replication.in("dc_old")).as(name).isZero();
+            assertThat(replication.replicasIn("dc_old")).as(name).isZero();
             assertThat(replication.factors()).as(name).isNotEmpty();
         });
     }
@@ -127,7 +127,7 @@ public class AddDatacenterPlanTest {
             model.keyspaces.forEach((name, replication) -> {
                 Replication was = before.getOrDefault(name, replication);
                 if (was.isPerDatacenter()) {
-                    assertThat(replication.in("dc_old")).as(name).isGreaterThanOrEqualTo(was.in("dc_old"));
+                    assertThat(replication.replicasIn("dc_old")).as(name).isGreaterThanOrEqualTo(was.replicasIn("dc_old"));
                 }
             });
         }
@@ -157,9 +157,9 @@ public class AddDatacenterPlanTest {
     @ParameterizedTest
     @MethodSource("rings")
     void theSameRingSeenInAnotherOrderGivesTheSameBytes(Topology ring) {
-        String expected = PlanForm.yaml(plan(ring));
+        String expected = PlanSerializer.toYaml(plan(ring));
         for (int seed = 0; seed < 20; seed++) {
-            assertThat(PlanForm.yaml(plan(shuffled(ring, new Random(seed))))).isEqualTo(expected);
+            assertThat(PlanSerializer.toYaml(plan(shuffled(ring, new Random(seed))))).isEqualTo(expected);
         }
     }
 
@@ -168,7 +168,7 @@ public class AddDatacenterPlanTest {
     void thePlanSurvivesItsWrittenForm(Topology ring) {
         ChangePlan plan = plan(ring);
 
-        assertThat(PlanForm.fromYaml(PlanForm.yaml(plan))).isEqualTo(plan);
+        assertThat(PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))).isEqualTo(plan);
     }
 
     @Test
@@ -397,7 +397,7 @@ public class AddDatacenterPlanTest {
         assertThat(plan.findings().get(0).remedy()).contains("contactPoints");
         assertThat(plan.steps()).extracting(step -> step.id().value()).contains("030-provision-dc_new");
         assertThat(plan.steps()).noneMatch(step -> step.apply() instanceof SetReplication);
-        assertThat(PlanMarkdown.of(plan))
+        assertThat(PlanMarkdown.render(plan))
                 .contains("A sketch from the inventory alone", "every range that it owns of all keyspaces from")
                 .doesNotContain(" of ,", "[]");
     }

@@ -17,7 +17,7 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.Node;
 import io.convoy.inventory.store.InventoryImporter;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Replication;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -95,7 +95,7 @@ class FleetBench {
         for (Cluster cluster : fleet.clusters()) {
             if (cluster instanceof CassandraCluster cassandra && isMovedOneByOne(cassandra)) {
                 ChangePlan plan = planner.of(fleet.name(), cassandra, Optional.of(ring(cassandra)));
-                PlanForm.digest(plan);
+                PlanSerializer.digestOf(plan);
                 steps += plan.steps().size();
             }
         }

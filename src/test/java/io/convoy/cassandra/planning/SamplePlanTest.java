@@ -10,7 +10,7 @@ import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
 import java.io.IOException;
@@ -34,15 +34,15 @@ class SamplePlanTest {
     static void writeAnewWhenAsked() throws IOException {
         if (Boolean.getBoolean("convoy.samples.write")) {
             Files.createDirectories(FOLDER);
-            Files.writeString(FOLDER.resolve("orders.yaml"), PlanForm.yaml(planned()));
-            Files.writeString(FOLDER.resolve("orders.md"), PlanMarkdown.of(planned()));
+            Files.writeString(FOLDER.resolve("orders.yaml"), PlanSerializer.toYaml(planned()));
+            Files.writeString(FOLDER.resolve("orders.md"), PlanMarkdown.render(planned()));
         }
     }
 
     @Test
     void theSampleIsWhatThePlannerMakesToday() throws IOException {
-        assertThat(FOLDER.resolve("orders.yaml")).content().isEqualTo(PlanForm.yaml(planned()));
-        assertThat(FOLDER.resolve("orders.md")).content().isEqualTo(PlanMarkdown.of(planned()));
+        assertThat(FOLDER.resolve("orders.yaml")).content().isEqualTo(PlanSerializer.toYaml(planned()));
+        assertThat(FOLDER.resolve("orders.md")).content().isEqualTo(PlanMarkdown.render(planned()));
     }
 
     @Test
@@ -54,7 +54,7 @@ class SamplePlanTest {
     void theSampleReadsBackAsThePlan() throws IOException {
         String written = Files.readString(FOLDER.resolve("orders.yaml"));
 
-        assertThat(PlanForm.fromYaml(written)).isEqualTo(planned());
+        assertThat(PlanSerializer.fromYaml(written)).isEqualTo(planned());
     }
 
     private static ChangePlan planned() throws IOException {

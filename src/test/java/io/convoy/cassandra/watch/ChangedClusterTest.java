@@ -99,7 +99,7 @@ class ChangedClusterTest {
         ChangePlan plan = plan(TestClusters.ring());
         int rebuild = first(plan, RebuildDatacenter.class);
         ModelCluster cluster = reached(plan, rebuild);
-        cluster.keyspaces.computeIfPresent("shop", (name, replication) -> replication.without("dc_new"));
+        cluster.keyspaces.computeIfPresent("shop", (name, replication) -> replication.withoutDatacenter("dc_new"));
 
         assertThat(seen(cluster, new Position(plan, rebuild, Direction.FORWARD)))
                 .extracting(Difference::subject)

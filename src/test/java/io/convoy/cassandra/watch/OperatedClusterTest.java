@@ -7,7 +7,7 @@ import io.convoy.cassandra.ring.WrittenTopology;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.ChangePlan;
@@ -35,7 +35,7 @@ class OperatedClusterTest {
 
     private static ChangePlan plan() {
         try {
-            return PlanForm.fromYaml(Files.readString(Path.of("changeplans", "k8ssandra", "orders.yaml")));
+            return PlanSerializer.fromYaml(Files.readString(Path.of("changeplans", "k8ssandra", "orders.yaml")));
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
@@ -79,12 +79,12 @@ class OperatedClusterTest {
                 .map(step -> StepDraft.of("provision", "step", "Step", step, Duration.ofSeconds(1)))
                 .toList();
         ChangePlan two = new ChangePlan(
-                "fleet", plan.cluster(), plan.strategy(), "", List.of(), List.of(), StepDraft.numbered(steps));
+                "fleet", plan.cluster(), plan.strategy(), "", List.of(), List.of(), StepDraft.assignIds(steps));
         ExpectedKeyspaces expected = new ExpectedKeyspaces(new Position(two, 0, Direction.FORWARD));
 
-        assertThat(expected.differences(Map.of("system_auth", whole.without("b"))))
+        assertThat(expected.differences(Map.of("system_auth", whole.withoutDatacenter("b"))))
                 .isEmpty();
-        assertThat(expected.differences(Map.of("system_auth", whole.without("dc_old"))))
+        assertThat(expected.differences(Map.of("system_auth", whole.withoutDatacenter("dc_old"))))
                 .hasSize(1);
     }
 

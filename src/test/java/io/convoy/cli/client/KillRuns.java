@@ -8,7 +8,7 @@ import io.convoy.cli.demo.TestInstance;
 import io.convoy.cli.server.TestPostgres;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Step;
@@ -145,8 +145,8 @@ public final class KillRuns implements AutoCloseable {
     private void insert(RunId run, String cluster, List<PlannedStep> steps, boolean back) throws SQLException {
         ChangePlan plan =
                 new ChangePlan("kill", new ClusterName(cluster), "test", "Counts.", List.of(), List.of(), steps);
-        String digest = PlanForm.digest(plan).value();
-        update(PLAN, cluster, digest, PlanForm.yaml(plan));
+        String digest = PlanSerializer.digestOf(plan).value();
+        update(PLAN, cluster, digest, PlanSerializer.toYaml(plan));
         update(RUN, run.value(), cluster, digest, back ? "ROLLING_BACK" : "RUNNING", back ? "BACK" : "FORWARD");
         if (back) {
             update(BEGUN_BEFORE, run.value());

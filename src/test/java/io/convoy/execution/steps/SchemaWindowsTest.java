@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,7 +75,7 @@ class SchemaWindowsTest {
 
     static ChangePlan read(String fleet) {
         try {
-            return PlanForm.fromYaml(Files.readString(Path.of("changeplans", fleet, "orders.yaml")));
+            return PlanSerializer.fromYaml(Files.readString(Path.of("changeplans", fleet, "orders.yaml")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

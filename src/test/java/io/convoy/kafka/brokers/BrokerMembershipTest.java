@@ -13,7 +13,7 @@ import io.convoy.plan.model.PlannedNode;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +66,7 @@ class BrokerMembershipTest {
         List<NodeOrder> orders = step.nodes().stream()
                 .map(node -> NodeOrder.of(cluster, step, node))
                 .toList();
-        EmptyBrokers brokers = new EmptyBrokers(new Provisioners(() -> new OnlyRunning("old-2")));
+        EmptyBrokers brokers = new EmptyBrokers(new ProvisionerSelector(() -> new OnlyRunning("old-2")));
 
         assertThat(brokers.stop(cluster, orders))
                 .get()

@@ -29,7 +29,7 @@ import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import io.convoy.provision.Retirement;
 import io.convoy.provision.files.NodeFiles;
 import java.time.Duration;
@@ -121,7 +121,7 @@ class NewBrokerSettingsIT {
     @Test
     @Order(1)
     void theOrderKeepsThePortThePinAndTheRetentionAndNamesNoOldHost() {
-        assertThat(NodeFiles.of(order()).get("server.properties"))
+        assertThat(NodeFiles.render(order()).get("server.properties"))
                 .contains(
                         "broker.id=2\n",
                         "\nlisteners=PLAINTEXT://" + NEW + "\n",
@@ -169,7 +169,7 @@ class NewBrokerSettingsIT {
     @Order(4)
     void aRollbackDeletesTheNewBrokerAndKeepsEveryRecord() {
         BrokerMembership membership =
-                new BrokerMembership(rig.links(), rig.mover(), new Provisioners(TestLab::provisioner));
+                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
 
         rig.turnBack();
         rig.complete(rig.mover(), steps.undo("move-partitions", MovePartitions.class));

@@ -58,7 +58,7 @@ class BrokerComparisonTest {
             """)
     void aDifferenceThatLosesDataOpensAccessOrBreaksClientsStopsTheRun(
             @Nullable String old, @Nullable String fresh, String message) {
-        assertThat(compare(broker(old), Map.of(), broker(fresh)).outcome())
+        assertThat(compare(broker(old), Map.of(), broker(fresh)).toOutcome())
                 .isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                         .contains("new-1: ", message));
     }
@@ -116,7 +116,7 @@ class BrokerComparisonTest {
                         .hasCriticalDifferences())
                 .isFalse();
         assertThat(compare(broker(""), Map.of(), broker(kafka4 + "3600000"))
-                        .outcome()
+                        .toOutcome()
                         .toString())
                 .contains("log.message.timestamp.after.max.ms is 3600000, expected " + Long.MAX_VALUE);
     }

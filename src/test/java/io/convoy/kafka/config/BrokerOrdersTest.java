@@ -321,7 +321,7 @@ class BrokerOrdersTest {
 
     private static Map<String, String> files(ChangePlan plan, String word, int node) {
         ProvisionNodes step = step(plan, word);
-        return NodeFiles.of(
+        return NodeFiles.render(
                 NodeOrder.of(PaymentsView.cluster(), step, step.nodes().get(node)));
     }
 

@@ -16,7 +16,7 @@ import io.convoy.kafka.model.MovingNodes;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.provision.ProvisionState;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -106,7 +106,7 @@ class TeardownTest {
                 now,
                 Optional.empty(),
                 notes);
-        return new Teardown(new Provisioners(() -> new ObservingProvisioner(order -> nodes)))
+        return new Teardown(new ProvisionerSelector(() -> new ObservingProvisioner(order -> nodes)))
                 .check(STEP, mayHoldData, context, proof);
     }
 }

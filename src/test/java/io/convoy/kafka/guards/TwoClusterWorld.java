@@ -21,7 +21,7 @@ import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.plan.model.TwoClusterStep.MirrorTopics;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.ProvisionState;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -56,7 +56,7 @@ final class TwoClusterWorld extends KafkaWorld {
 
     @Override
     public List<DeletionGuard> guards() {
-        Provisioners provisioners = new Provisioners(() -> new ObservingProvisioner(this::look));
+        ProvisionerSelector provisioners = new ProvisionerSelector(() -> new ObservingProvisioner(this::look));
         if (!run.isMirrored()) {
             return List.of(new DrainedClusterGuard(this, provisioners));
         }

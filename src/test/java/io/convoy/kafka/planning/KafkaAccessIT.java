@@ -17,7 +17,7 @@ import io.convoy.kafka.sharedcluster.SharedClusterPlan;
 import io.convoy.kafka.twoclusters.LabSteps;
 import io.convoy.kafka.twoclusters.TestPair;
 import io.convoy.lab.nodes.LabNode;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
@@ -73,7 +73,7 @@ class KafkaAccessIT {
 
             assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
             assertThat(plan.findings()).noneMatch(finding -> finding.subject().equals("access"));
-            assertThat(PlanForm.yaml(plan)).doesNotContain(SecuredListeners.PASSWORD, "store-password");
+            assertThat(PlanSerializer.toYaml(plan)).doesNotContain(SecuredListeners.PASSWORD, "store-password");
             rig.close();
         }
     }
@@ -117,19 +117,19 @@ class KafkaAccessIT {
         assertThat(provision.settings())
                 .containsEntry("inter.broker.listener.name", "PLAINTEXT")
                 .containsEntry("listener.name.scram.sasl.enabled.mechanisms", "SCRAM-SHA-512");
-        assertThat(PlanForm.yaml(steps.plan())).doesNotContain(SecuredListeners.PASSWORD, "store-password");
+        assertThat(PlanSerializer.toYaml(steps.plan())).doesNotContain(SecuredListeners.PASSWORD, "store-password");
 
         ProvisionState without = steps.until(
                 ProvisionState.Failed.class,
                 provision,
                 first,
-                Map.of("advertised.listeners", "MUTUAL://" + NodeOrder.ADDRESS + ":9096"));
+                Map.of("advertised.listeners", "MUTUAL://" + NodeOrder.ADDRESS_PLACEHOLDER + ":9096"));
         assertThat(without.toString())
                 .contains("inter.broker.listener.name must be a listener name defined in advertised.listeners");
         steps.discard(provision, first);
 
         String listeners = "PLAINTEXT://%1$s:9092,CONTROLLER://%1$s:9093,SCRAM://%1$s:9094,MUTUAL://%1$s:9096"
-                .formatted(NodeOrder.ADDRESS);
+                .formatted(NodeOrder.ADDRESS_PLACEHOLDER);
         steps.until(
                 ProvisionState.Present.class,
                 provision,

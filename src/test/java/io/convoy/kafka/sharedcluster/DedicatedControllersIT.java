@@ -28,7 +28,7 @@ import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import io.convoy.provision.Retirement;
 import java.time.Duration;
 import java.util.List;
@@ -184,7 +184,7 @@ class DedicatedControllersIT {
 
     private static List<String> retire(String word) {
         BrokerMembership membership =
-                new BrokerMembership(rig.links(), rig.mover(), new Provisioners(TestLab::provisioner));
+                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
         return rig.complete(
                 Retirement.of(TestLab.provisioner(), membership, run -> List.of()),
                 steps.apply(word, RetireNodes.class));

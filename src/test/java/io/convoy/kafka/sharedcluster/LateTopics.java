@@ -82,7 +82,7 @@ final class LateTopics implements Provisioner, AutoCloseable {
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        create("only-on-" + order.node(), Integer.valueOf(order.settings().getOrDefault(NodeOrder.NUMBER, "")));
+        create("only-on-" + order.node(), Integer.valueOf(order.settings().getOrDefault(NodeOrder.NODE_ID_KEY, "")));
         return await().atMost(LIMIT).until(() -> lab.stop(order), ProvisionState.Stopped.class::isInstance);
     }
 

@@ -29,7 +29,7 @@ import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
 import io.convoy.provision.Provisioner;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import io.convoy.provision.Retirement;
 import java.time.Duration;
 import java.util.List;
@@ -208,7 +208,7 @@ class LostBrokersIT {
     private StatelessHandler<RetireNodes> retirement(Provisioner provisioner) {
         return Retirement.of(
                 provisioner,
-                new BrokerMembership(rig.links(), rig.mover(), new Provisioners(() -> provisioner)),
+                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(() -> provisioner)),
                 run -> List.of());
     }
 }

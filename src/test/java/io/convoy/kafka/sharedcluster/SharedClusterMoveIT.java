@@ -38,7 +38,7 @@ import io.convoy.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.plan.model.KafkaStep.MoveControllers;
 import io.convoy.plan.model.KafkaStep.MovePartitions;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import io.convoy.provision.Retirement;
 import java.time.Duration;
 import java.util.List;
@@ -245,7 +245,7 @@ class SharedClusterMoveIT {
     void theOldBrokersLeaveWhenLateClientsAreWaivedAndNothingOfThemIsLeft() throws Exception {
         witness.phase("retirement");
         BrokerMembership membership =
-                new BrokerMembership(rig.links(), rig.mover(), new Provisioners(TestLab::provisioner));
+                new BrokerMembership(rig.links(), rig.mover(), new ProvisionerSelector(TestLab::provisioner));
         clients.assertBrokersStopOnlyAfterLateClientsAreWaived(
                 Retirement.of(TestLab.provisioner(), membership, run -> changes("retire-dc_old")));
 

@@ -8,7 +8,7 @@ import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.kafka.model.Traffic;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -41,15 +41,15 @@ class SharedClusterPlanTest {
     static void writeAnewWhenAsked() throws IOException {
         if (Boolean.getBoolean("convoy.samples.write")) {
             Files.createDirectories(FOLDER);
-            Files.writeString(FOLDER.resolve("payments.yaml"), PlanForm.yaml(planned()));
-            Files.writeString(FOLDER.resolve("payments.md"), PlanMarkdown.of(planned()));
+            Files.writeString(FOLDER.resolve("payments.yaml"), PlanSerializer.toYaml(planned()));
+            Files.writeString(FOLDER.resolve("payments.md"), PlanMarkdown.render(planned()));
         }
     }
 
     @Test
     void theSampleIsWhatThePlannerMakesToday() {
-        assertThat(FOLDER.resolve("payments.yaml")).content().isEqualTo(PlanForm.yaml(planned()));
-        assertThat(FOLDER.resolve("payments.md")).content().isEqualTo(PlanMarkdown.of(planned()));
+        assertThat(FOLDER.resolve("payments.yaml")).content().isEqualTo(PlanSerializer.toYaml(planned()));
+        assertThat(FOLDER.resolve("payments.md")).content().isEqualTo(PlanMarkdown.render(planned()));
         assertThat(planned().isBlocked()).isFalse();
     }
 
@@ -101,7 +101,7 @@ class SharedClusterPlanTest {
                 "demo-kafka",
                 SharedClusterMigration.unobserved(PaymentsView.cluster(), Optional.of("Kafka gave no answer")));
 
-        assertThat(PlanMarkdown.of(sketch))
+        assertThat(PlanMarkdown.render(sketch))
                 .contains(
                         "A sketch from the inventory alone",
                         "Convoy could not observe the cluster. Kafka gave no answer.")

@@ -23,7 +23,7 @@ import io.convoy.kafka.model.ServerState.Condition;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.zookeeper.MetadataServers;
 import io.convoy.kafka.zookeeper.Promotion;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
@@ -59,15 +59,15 @@ public class ZooKeeperPlanTest {
     @BeforeAll
     static void writeAnewWhenAsked() throws IOException {
         if (Boolean.getBoolean("convoy.samples.write")) {
-            Files.writeString(FOLDER.resolve("clicks.yaml"), PlanForm.yaml(planned()));
-            Files.writeString(FOLDER.resolve("clicks.md"), PlanMarkdown.of(planned()));
+            Files.writeString(FOLDER.resolve("clicks.yaml"), PlanSerializer.toYaml(planned()));
+            Files.writeString(FOLDER.resolve("clicks.md"), PlanMarkdown.render(planned()));
         }
     }
 
     @Test
     void theSampleIsWhatThePlannerMakesToday() {
-        assertThat(FOLDER.resolve("clicks.yaml")).content().isEqualTo(PlanForm.yaml(planned()));
-        assertThat(FOLDER.resolve("clicks.md")).content().isEqualTo(PlanMarkdown.of(planned()));
+        assertThat(FOLDER.resolve("clicks.yaml")).content().isEqualTo(PlanSerializer.toYaml(planned()));
+        assertThat(FOLDER.resolve("clicks.md")).content().isEqualTo(PlanMarkdown.render(planned()));
         assertThat(planned().isBlocked()).as("%s", planned().findings()).isFalse();
     }
 
@@ -196,7 +196,7 @@ public class ZooKeeperPlanTest {
         assertThat(step(plan, "promote-metadata").undo().step()).isEmpty();
         assertThat(plan.findings())
                 .anyMatch(finding -> finding.message().contains("127.31.9.1:2181 give up their votes"));
-        assertThat(PlanMarkdown.of(plan)).contains("reconfigEnabled=true");
+        assertThat(PlanMarkdown.render(plan)).contains("reconfigEnabled=true");
     }
 
     @Test
@@ -209,7 +209,7 @@ public class ZooKeeperPlanTest {
             assertThat(finding.message()).contains("Nobody may");
             assertThat(finding.remedy()).isEqualTo("Let somebody.");
         });
-        assertThat(PlanMarkdown.of(plan)).doesNotContain("reconfigEnabled");
+        assertThat(PlanMarkdown.render(plan)).doesNotContain("reconfigEnabled");
     }
 
     @Test

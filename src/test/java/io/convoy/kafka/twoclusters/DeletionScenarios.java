@@ -28,7 +28,7 @@ import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
-import io.convoy.provision.Provisioners;
+import io.convoy.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
 
     private static final String RETIRE = "retire-dc_from";
     private static final String LATE_TOPIC = "forgotten";
-    private static final Provisioners LAB = new Provisioners(TestLab::provisioner);
+    private static final ProvisionerSelector LAB = new ProvisionerSelector(TestLab::provisioner);
 
     GuardProbe drainGuard() {
         return probe(new DrainedClusterGuard(rig.links(), LAB));

@@ -23,7 +23,7 @@ import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.LabProvisioner;
 import io.convoy.lab.nodes.TestLab;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
@@ -127,7 +127,7 @@ class MirrorMakerIT {
         rig.complete(new FoundClusterHandler(rig.links()), steps.apply("found-dc_to", FoundCluster.class));
         rig.complete(new MakeTopicsHandler(rig.links()), steps.apply("make-topics", MakeTopics.class));
 
-        assertThat(PlanForm.yaml(plan))
+        assertThat(PlanSerializer.toYaml(plan))
                 .contains("ScramLoginModule", "${directory:")
                 .doesNotContain(SecuredListeners.PASSWORD);
         steps.provide("start-mirror");

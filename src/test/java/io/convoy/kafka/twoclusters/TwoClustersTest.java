@@ -191,7 +191,7 @@ public class TwoClustersTest {
 
         assertThat(plan.isBlocked()).isFalse();
         assertThat(plan.summary()).contains("not across it");
-        assertThat(PlanMarkdown.of(plan)).contains("Order across the switch is not kept");
+        assertThat(PlanMarkdown.render(plan)).contains("Order across the switch is not kept");
     }
 
     @Test

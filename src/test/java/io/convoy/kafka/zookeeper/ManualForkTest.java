@@ -109,7 +109,7 @@ class ManualForkTest {
     @Test
     void theOrderOfAPlanOfAnEarlierReleaseGivesACompleteFile() {
         assertThat(new ForkOrders().reconfiguration(step)).isPresent();
-        Map<String, String> files = NodeFiles.of(ForkOrders.orderOf(PaymentsView.cluster(), step, server));
+        Map<String, String> files = NodeFiles.render(ForkOrders.orderOf(PaymentsView.cluster(), step, server));
 
         assertThat(files).containsEntry("myid", "4\n");
         assertThat(files.get("zoo.cfg"))

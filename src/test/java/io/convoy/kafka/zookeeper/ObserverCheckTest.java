@@ -62,6 +62,6 @@ class ObserverCheckTest {
         SettingsComparison comparison = new SettingsComparison();
         new ObserverCheck(new PlannedServer(4, "zookeeper-4", "10.9.0.1:2181"), condition, allowed, effective)
                 .addTo(comparison, ORDERED);
-        return comparison.outcome();
+        return comparison.toOutcome();
     }
 }

@@ -296,7 +296,7 @@ class ZooKeeperPromotionIT {
 
     private static int leader(List<PlannedServer> servers) {
         return servers.stream()
-                .filter(server -> FourLetterCommands.state(server.at()).is(Condition.LEADER))
+                .filter(server -> FourLetterCommands.state(server.parsedEndpoint()).is(Condition.LEADER))
                 .findFirst()
                 .orElseThrow()
                 .id();

@@ -22,7 +22,7 @@ import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
-import io.convoy.provision.DiscardGuard;
+import io.convoy.provision.NodeDeletionGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,14 +150,14 @@ class ClusterStepsTest {
     @Test
     void theOldClusterIsOnlyMarkedForDeletionWhenNothingObjects() {
         RetireCluster step = new RetireCluster(ORDERS, "5.0.9", Map.of("dc_old", List.of()));
-        DiscardGuard differs = new DiscardGuard(
+        NodeDeletionGuard differs = new NodeDeletionGuard(
                 List.of(), run -> List.of(new io.convoy.execution.run.Difference("node 1", "new", "none")));
 
         assertThat(new RetireClusterHandler(sides, differs).advance(step, context))
                 .isInstanceOf(Outcome.Blocked.class);
         assertThat(old().isBeingDeleted()).isFalse();
 
-        RetireClusterHandler handler = new RetireClusterHandler(sides, new DiscardGuard(List.of(), run -> List.of()));
+        RetireClusterHandler handler = new RetireClusterHandler(sides, new NodeDeletionGuard(List.of(), run -> List.of()));
         handler.advance(step, context);
         assertThat(old().isBeingDeleted()).isTrue();
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Done.class);

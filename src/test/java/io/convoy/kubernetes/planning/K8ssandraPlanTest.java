@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.ring.WrittenTopology;
 import io.convoy.kubernetes.model.Resource;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
@@ -42,15 +42,15 @@ class K8ssandraPlanTest {
     static void writeAnewWhenAsked() throws IOException {
         if (Boolean.getBoolean("convoy.samples.write")) {
             Files.createDirectories(FOLDER);
-            Files.writeString(FOLDER.resolve("orders.yaml"), PlanForm.yaml(PLAN));
-            Files.writeString(FOLDER.resolve("orders.md"), PlanMarkdown.of(PLAN));
+            Files.writeString(FOLDER.resolve("orders.yaml"), PlanSerializer.toYaml(PLAN));
+            Files.writeString(FOLDER.resolve("orders.md"), PlanMarkdown.render(PLAN));
         }
     }
 
     @Test
     void theSampleIsWhatThePlannerMakesToday() {
-        assertThat(FOLDER.resolve("orders.yaml")).content().isEqualTo(PlanForm.yaml(PLAN));
-        assertThat(FOLDER.resolve("orders.md")).content().isEqualTo(PlanMarkdown.of(PLAN));
+        assertThat(FOLDER.resolve("orders.yaml")).content().isEqualTo(PlanSerializer.toYaml(PLAN));
+        assertThat(FOLDER.resolve("orders.md")).content().isEqualTo(PlanMarkdown.render(PLAN));
     }
 
     @Test
@@ -71,7 +71,7 @@ class K8ssandraPlanTest {
 
         assertThat(PLAN.steps().subList(0, detached).stream().map(PlannedStep::apply))
                 .noneMatch(step ->
-                        step instanceof SetReplication set && set.replication().in("dc_old") < 3);
+                        step instanceof SetReplication set && set.replication().replicasIn("dc_old") < 3);
     }
 
     @Test

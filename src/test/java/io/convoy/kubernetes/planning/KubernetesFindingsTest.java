@@ -32,7 +32,7 @@ class KubernetesFindingsTest {
     @Test
     void whatComesAlongIsLookedAfterAtTheEnd() {
         assertThat(AftercareSteps.of(move(Resource.EMPTY)))
-                .extracting(StepDraft::word)
+                .extracting(StepDraft::slug)
                 .containsExactly("await-reaper");
 
         old(Map.of(
@@ -44,7 +44,7 @@ class KubernetesFindingsTest {
                 Map.of("telemetry", Map.of("prometheus", Map.of("enabled", true)))));
 
         assertThat(AftercareSteps.of(move(Resource.EMPTY)))
-                .extracting(StepDraft::word)
+                .extracting(StepDraft::slug)
                 .containsExactly("back-up-dc_new", "scrape-metrics");
     }
 

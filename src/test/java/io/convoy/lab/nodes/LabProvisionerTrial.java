@@ -24,7 +24,7 @@ class LabProvisionerTrial {
             Optional.empty(),
             "cassandra",
             LabCluster.USUAL_VERSION,
-            TestClusterSettings.of("provisioned", List.of(NodeOrder.ADDRESS)));
+            TestClusterSettings.of("provisioned", List.of(NodeOrder.ADDRESS_PLACEHOLDER)));
 
     @Test
     void aNodeIsProvidedStoppedProvidedAgainAndRetired() {

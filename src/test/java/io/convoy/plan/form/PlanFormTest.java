@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.SamplePlans;
 import io.convoy.plan.model.Step;
-import io.convoy.plan.model.StepFamily;
+import io.convoy.plan.model.StepTypes;
 import io.convoy.plan.model.Undo;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ class PlanFormTest {
 
     @TestFactory
     Stream<DynamicTest> everyKindOfStepIsReadBackAsItWasWritten() {
-        return StepFamily.variants().stream()
+        return StepTypes.allTypes().stream()
                 .map(variant -> DynamicTest.dynamicTest(Step.tagOf(variant), () -> readsBack(variant)));
     }
 
@@ -28,31 +28,31 @@ class PlanFormTest {
                 SamplePlans.step("010-a", sample, Undo.by(sample, "Back.")),
                 SamplePlans.step("020-b", sample, Undo.none("No way back.")));
 
-        assertThat(PlanForm.fromYaml(PlanForm.yaml(plan))).isEqualTo(plan);
-        assertThat(PlanForm.fromJson(PlanForm.json(plan))).isEqualTo(plan);
-        assertThat(PlanForm.yaml(plan)).contains("step: " + sample.tag());
+        assertThat(PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))).isEqualTo(plan);
+        assertThat(PlanSerializer.fromJson(PlanSerializer.toJson(plan))).isEqualTo(plan);
+        assertThat(PlanSerializer.toYaml(plan)).contains("step: " + sample.tag());
     }
 
     @Test
     void allStepsOfTheFamilyHaveTagsOfTheirOwn() {
-        List<String> tags = StepFamily.variants().stream().map(Step::tagOf).toList();
+        List<String> tags = StepTypes.allTypes().stream().map(Step::tagOf).toList();
 
         assertThat(tags).doesNotHaveDuplicates().contains("set-replication", "point-of-no-return");
     }
 
     @Test
     void writingWhatWasReadGivesTheSameBytes() {
-        String yaml = PlanForm.yaml(SamplePlans.ofEverything());
+        String yaml = PlanSerializer.toYaml(SamplePlans.ofEverything());
 
-        assertThat(PlanForm.yaml(PlanForm.fromYaml(yaml))).isEqualTo(yaml);
-        assertThat(PlanForm.digest(PlanForm.fromYaml(yaml))).isEqualTo(PlanForm.digest(SamplePlans.ofEverything()));
+        assertThat(PlanSerializer.toYaml(PlanSerializer.fromYaml(yaml))).isEqualTo(yaml);
+        assertThat(PlanSerializer.digestOf(PlanSerializer.fromYaml(yaml))).isEqualTo(PlanSerializer.digestOf(SamplePlans.ofEverything()));
     }
 
     @Test
     void theYamlReadsLikeAPage() {
         ChangePlan plan = SamplePlans.of(SamplePlans.gate("010-ask", "Go on?"));
 
-        assertThat(PlanForm.yaml(plan)).isEqualTo("""
+        assertThat(PlanSerializer.toYaml(plan)).isEqualTo("""
                 apiVersion: convoy/v1
                 kind: ChangePlan
                 fleet: acme
@@ -81,27 +81,27 @@ class PlanFormTest {
         ChangePlan one = SamplePlans.of(SamplePlans.gate("010-ask", "Go on?"));
         ChangePlan other = SamplePlans.of(SamplePlans.gate("010-ask", "Go on!"));
 
-        assertThat(PlanForm.digest(one)).isNotEqualTo(PlanForm.digest(other));
+        assertThat(PlanSerializer.digestOf(one)).isNotEqualTo(PlanSerializer.digestOf(other));
     }
 
     @Test
     void whatIsNoChangePlanIsRefused() {
-        assertThatThrownBy(() -> PlanForm.fromYaml("kind: Inventory\n"))
+        assertThatThrownBy(() -> PlanSerializer.fromYaml("kind: Inventory\n"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("This is not a change plan");
-        assertThatThrownBy(() -> PlanForm.fromYaml("[1, 2]"))
+        assertThatThrownBy(() -> PlanSerializer.fromYaml("[1, 2]"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("mappings");
     }
 
     @Test
     void aPlanWithAnUnknownOrAMissingKeyIsRefused() {
-        String yaml = PlanForm.yaml(SamplePlans.of(SamplePlans.gate("010-ask", "Go on?")));
+        String yaml = PlanSerializer.toYaml(SamplePlans.of(SamplePlans.gate("010-ask", "Go on?")));
 
-        assertThatThrownBy(() -> PlanForm.fromYaml(yaml + "colour: red\n"))
+        assertThatThrownBy(() -> PlanSerializer.fromYaml(yaml + "colour: red\n"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("colour");
-        assertThatThrownBy(() -> PlanForm.fromYaml(yaml.replace("facts: []\n", "")))
+        assertThatThrownBy(() -> PlanSerializer.fromYaml(yaml.replace("facts: []\n", "")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("facts");
     }

@@ -13,7 +13,7 @@ import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Replication;
 import io.convoy.plan.model.SamplePlans;
 import io.convoy.plan.model.Step;
-import io.convoy.plan.model.StepFamily;
+import io.convoy.plan.model.StepTypes;
 import io.convoy.plan.model.Undo;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ class PlanMarkdownTest {
 
     @TestFactory
     Stream<DynamicTest> everyKindOfStepHasItsWords() {
-        return StepFamily.variants().stream()
+        return StepTypes.allTypes().stream()
                 .map(variant -> DynamicTest.dynamicTest(
                         Step.tagOf(variant), () -> assertThat(StepDescriptions.describeResult(SampleValues.of(variant)))
                                 .isNotBlank()));
@@ -39,11 +39,11 @@ class PlanMarkdownTest {
     /** Machines are started and stopped by whoever provisions them, and webhooks are somebody else's programs. */
     @TestFactory
     Stream<DynamicTest> everyKindOfStepThatNobodyIsAskedForSaysWhatToTypeWithoutConvoy() {
-        return StepFamily.variants().stream()
+        return StepTypes.allTypes().stream()
                 .filter(variant -> !Set.of("ProvisionNodes", "RetireNodes", "Webhook", "Pretend")
                         .contains(variant.getSimpleName()))
                 .map(SampleValues::of)
-                .filter(step -> !step.asksPerson())
+                .filter(step -> !step.waitsForOperator())
                 .map(step ->
                         DynamicTest.dynamicTest(step.tag(), () -> assertThat(StepDescriptions.findManualCommand(step))
                                 .isPresent()));
@@ -58,10 +58,10 @@ class PlanMarkdownTest {
                 List.of(new Overview.Site("dc_new", "gcp us-east1", "3 × n2-standard-8", Optional.empty())),
                 List.of(new Overview.Share("orders", "2TiB"), new Overview.Share("all others", "1GiB")));
 
-        String page = PlanMarkdown.of(SamplePlans.of(
+        String page = PlanMarkdown.render(SamplePlans.of(
                         SamplePlans.step("010-a", drop, Undo.by(drop, "A.")),
                         SamplePlans.step("020-b", drop, Undo.by(gate, "B.")))
-                .with(overview));
+                .withOverview(overview));
 
         assertThat(page)
                 .contains("[\"dc_old<br/>aws us-east-1<br/>3 × r6g.xlarge<br/>at least 512GiB of disk free on each\"]")
@@ -72,7 +72,7 @@ class PlanMarkdownTest {
 
     @Test
     void thePageHasEveryChapter() {
-        String page = PlanMarkdown.of(SamplePlans.ofEverything());
+        String page = PlanMarkdown.render(SamplePlans.ofEverything());
 
         assertThat(page)
                 .startsWith("# Change plan: orders")
@@ -83,7 +83,7 @@ class PlanMarkdownTest {
                 .contains("## Effects on clients")
                 .contains("## What this plan does not protect against")
                 .contains("## Facts this plan relies on")
-                .contains(PlanForm.digest(SamplePlans.ofEverything()).value());
+                .contains(PlanSerializer.digestOf(SamplePlans.ofEverything()).value());
     }
 
     @Test
@@ -96,7 +96,7 @@ class PlanMarkdownTest {
                 SamplePlans.step("040-d", new GeneralStep.PointOfNoReturn("No way back."), Undo.none("D.")),
                 SamplePlans.step("050-e", back, Undo.by(back, "E.")));
 
-        String page = PlanMarkdown.of(plan);
+        String page = PlanMarkdown.render(plan);
         String rollback = page.substring(page.indexOf("## Rollback"), page.indexOf("## Effects on clients"));
 
         assertThat(rollback).contains("| 1 | `030-c` |", "| 2 | `010-a` |").doesNotContain("020-b", "050-e");
@@ -112,7 +112,7 @@ class PlanMarkdownTest {
                         Undo.none("E.")))
                 .toArray(PlannedStep[]::new);
 
-        String page = PlanMarkdown.of(SamplePlans.of(steps));
+        String page = PlanMarkdown.render(SamplePlans.of(steps));
 
         assertThat(page)
                 .contains("And 49 more like it, for the same reason:")
@@ -133,7 +133,7 @@ class PlanMarkdownTest {
 
     @Test
     void theTimeThatPeopleTakeIsToldApartAndHowTheyAnswer() {
-        String page = PlanMarkdown.of(SamplePlans.of(
+        String page = PlanMarkdown.render(SamplePlans.of(
                 SamplePlans.gate("010-gate", "Ready?"),
                 SamplePlans.step("020-superuser", new CassandraStep.DropSuperuser("convoy"), Undo.none("E."))));
 
@@ -147,7 +147,7 @@ class PlanMarkdownTest {
     void aBlockedPlanSaysSoAndOffersNoApproval() {
         Finding blocker = new Finding(Finding.Severity.BLOCKER, "node a", "It is | down.", "Start it.");
 
-        String page = PlanMarkdown.of(SamplePlans.of(List.of(blocker), List.of(), List.of()));
+        String page = PlanMarkdown.render(SamplePlans.of(List.of(blocker), List.of(), List.of()));
 
         assertThat(page)
                 .startsWith("# Change plan: orders\n\n⛔ **Blocked**: node a: It is | down. Start it.\n")

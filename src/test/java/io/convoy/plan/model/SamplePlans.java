@@ -37,7 +37,7 @@ public final class SamplePlans {
     /** Returns a plan in which every kind of step occurs, both as a step and as an undo step. */
     public static ChangePlan ofEverything() {
         List<PlannedStep> steps = new ArrayList<>();
-        for (Class<? extends Step> variant : StepFamily.variants()) {
+        for (Class<? extends Step> variant : StepTypes.allTypes()) {
             Step sample = SampleValues.of(variant);
             steps.add(step("%03d-%s".formatted(steps.size() + 1, sample.tag()), sample, Undo.by(sample, "Back.")));
         }

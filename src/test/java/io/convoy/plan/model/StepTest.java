@@ -22,15 +22,15 @@ class StepTest {
                         new PointOfNoReturn("From here on the old nodes lag behind"),
                         new AwaitWrites("new"),
                         new LeaveClients("old", List.of(), Duration.ofMinutes(1))))
-                .allMatch(Step::asksPerson);
-        assertThat(new AwaitQuiet("old", Duration.ofSeconds(10)).asksPerson()).isFalse();
+                .allMatch(Step::waitsForOperator);
+        assertThat(new AwaitQuiet("old", Duration.ofSeconds(10)).waitsForOperator()).isFalse();
     }
 
     @Test
     void aComparisonAsksNobodyUnlessItMustButTakesAnAnswer() {
         VerifyDatacenter comparison = new VerifyDatacenter("new", "old", List.of("shop"));
 
-        assertThat(comparison.asksPerson()).isFalse();
-        assertThat(comparison.takesAnswer()).isTrue();
+        assertThat(comparison.waitsForOperator()).isFalse();
+        assertThat(comparison.acceptsConfirmation()).isTrue();
     }
 }

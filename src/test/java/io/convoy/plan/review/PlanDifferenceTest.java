@@ -57,7 +57,7 @@ class PlanDifferenceTest {
     void aReplicationThatGainsADatacenterShowsOnlyThat() {
         Step one = new CassandraStep.SetReplication("shop", Replication.perDatacenter(java.util.Map.of("old", 3)));
         Step two = new CassandraStep.SetReplication(
-                "shop", Replication.perDatacenter(java.util.Map.of("old", 3)).with("new", 2));
+                "shop", Replication.perDatacenter(java.util.Map.of("old", 3)).withReplicas("new", 2));
         ChangePlan earlier = SamplePlans.of(SamplePlans.step("010-a", one, Undo.none("No.")));
         ChangePlan later = SamplePlans.of(SamplePlans.step("010-a", two, Undo.none("No.")));
 

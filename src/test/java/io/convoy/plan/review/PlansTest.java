@@ -12,7 +12,7 @@ import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.store.InventoryImporter;
-import io.convoy.plan.form.PlanForm;
+import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.FakePlanner;
 import io.convoy.plan.model.Finding;
@@ -32,12 +32,12 @@ class PlansTest {
     private static final Actor BOB = new Actor("bob");
     private static final Fact NODES = new Fact("nodes", "3", Fact.Weight.BINDING);
 
-    private final Plans plans;
+    private final PlanService plans;
     private final InventoryImporter imports;
     private final AuditLog audit;
     private final FakePlanner planner;
 
-    PlansTest(Plans plans, InventoryImporter imports, AuditLog audit, FakePlanner planner) {
+    PlansTest(PlanService plans, InventoryImporter imports, AuditLog audit, FakePlanner planner) {
         this.plans = plans;
         this.imports = imports;
         this.audit = audit;
@@ -49,20 +49,20 @@ class PlansTest {
         ClusterName cluster = imported("twice", FakePlanner.STRATEGY);
         planner.sees(NODES);
 
-        Plans.Made first = plans.make(cluster, ANN);
-        Plans.Made again = plans.make(cluster, BOB);
+        PlanService.PlanningResult first = plans.createPlan(cluster, ANN);
+        PlanService.PlanningResult again = plans.createPlan(cluster, BOB);
         planner.sees(new Fact("nodes", "4", Fact.Weight.BINDING));
-        Plans.Made other = plans.make(cluster, BOB);
+        PlanService.PlanningResult other = plans.createPlan(cluster, BOB);
 
         assertThat(first.created()).isTrue();
         assertThat(again.created()).isFalse();
         assertThat(again.revision()).isEqualTo(first.revision());
         assertThat(other.revision().revision()).isEqualTo(2);
-        assertThat(plans.find(cluster, "latest")).isEqualTo(other.revision());
-        assertThat(plans.find(cluster, "1").digest())
-                .isEqualTo(PlanForm.digest(first.revision().plan()));
-        assertThat(plans.revisions(cluster)).hasSize(2);
-        assertThat(plans.difference(cluster, 1, 2).facts())
+        assertThat(plans.requireRevision(cluster, "latest")).isEqualTo(other.revision());
+        assertThat(plans.requireRevision(cluster, "1").digest())
+                .isEqualTo(PlanSerializer.digestOf(first.revision().plan()));
+        assertThat(plans.listRevisions(cluster)).hasSize(2);
+        assertThat(plans.compareRevisions(cluster, 1, 2).facts())
                 .extracting(FactChange::name)
                 .containsExactly("nodes");
     }
@@ -71,14 +71,14 @@ class PlansTest {
     void anApprovalNamesTheDigestAndIsAudited() {
         ClusterName cluster = imported("approved", FakePlanner.STRATEGY);
         planner.sees(NODES);
-        PlanRevision plan = plans.make(cluster, ANN).revision();
+        PlanRevision plan = plans.createPlan(cluster, ANN).revision();
 
-        Approval approval = plans.approve(cluster, 1, plan.digest(), "Looks good", BOB);
+        Approval approval = plans.approvePlan(cluster, 1, plan.digest(), "Looks good", BOB);
 
         assertThat(approval.by()).isEqualTo(BOB);
         assertThat(approval.digest()).isEqualTo(plan.digest());
-        assertThat(plans.approval(cluster)).contains(approval);
-        assertThat(plans.approval(cluster, 1)).contains(approval);
+        assertThat(plans.findActiveApproval(cluster)).contains(approval);
+        assertThat(plans.findActiveApproval(cluster, 1)).contains(approval);
         assertThat(audit.listEntries(0, 1000, Optional.of("cluster:" + cluster)))
                 .extracting(entry -> entry.act().act())
                 .contains("plan.made", "plan.approved");
@@ -88,9 +88,9 @@ class PlansTest {
     void anotherDigestIsRefused() {
         ClusterName cluster = imported("digest", FakePlanner.STRATEGY);
         planner.sees(NODES);
-        plans.make(cluster, ANN);
+        plans.createPlan(cluster, ANN);
 
-        assertThatThrownBy(() -> plans.approve(cluster, 1, Digest.of("something else"), "", BOB))
+        assertThatThrownBy(() -> plans.approvePlan(cluster, 1, Digest.of("something else"), "", BOB))
                 .asInstanceOf(InstanceOfAssertFactories.type(Refusal.class))
                 .satisfies(refusal -> {
                     assertThat(refusal.kind()).isEqualTo(Refusal.Kind.CONFLICT);
@@ -103,9 +103,9 @@ class PlansTest {
         ClusterName cluster = imported("blocked", FakePlanner.STRATEGY);
         planner.sees(NODES);
         planner.finds(new Finding(Finding.Severity.BLOCKER, "node a", "It is down.", "Start it."));
-        PlanRevision plan = plans.make(cluster, ANN).revision();
+        PlanRevision plan = plans.createPlan(cluster, ANN).revision();
 
-        assertThatThrownBy(() -> plans.approve(cluster, 1, plan.digest(), "", BOB))
+        assertThatThrownBy(() -> plans.approvePlan(cluster, 1, plan.digest(), "", BOB))
                 .asInstanceOf(InstanceOfAssertFactories.type(Refusal.class))
                 .extracting(Refusal::problems, InstanceOfAssertFactories.list(Problem.class))
                 .extracting(Problem::message)
@@ -116,33 +116,33 @@ class PlansTest {
     void aPlanWhoseClusterHasChangedIsRefusedWithTheChangedFactsNamed() {
         ClusterName cluster = imported("stale", FakePlanner.STRATEGY);
         planner.sees(NODES);
-        PlanRevision plan = plans.make(cluster, ANN).revision();
+        PlanRevision plan = plans.createPlan(cluster, ANN).revision();
         planner.sees(NODES, new Fact("keyspace.new.replication", "three", Fact.Weight.BINDING));
 
-        assertThat(plans.staleness(cluster, 1)).isInstanceOf(StalenessVerdict.MustPlanAgain.class);
-        assertThatThrownBy(() -> plans.approve(cluster, 1, plan.digest(), "", BOB))
+        assertThat(plans.checkStaleness(cluster, 1)).isInstanceOf(StalenessVerdict.MustPlanAgain.class);
+        assertThatThrownBy(() -> plans.approvePlan(cluster, 1, plan.digest(), "", BOB))
                 .asInstanceOf(InstanceOfAssertFactories.type(Refusal.class))
                 .satisfies(refusal -> {
                     assertThat(refusal.kind()).isEqualTo(Refusal.Kind.CONFLICT);
                     assertThat(refusal.detail()).contains("keyspace.new.replication: was absent, is 'three'");
                 });
-        assertThat(plans.approval(cluster)).isEmpty();
+        assertThat(plans.findActiveApproval(cluster)).isEmpty();
     }
 
     @Test
     void approvingANewerRevisionEndsTheOlderApproval() {
         ClusterName cluster = imported("newer", FakePlanner.STRATEGY);
         planner.sees(NODES);
-        PlanRevision one = plans.make(cluster, ANN).revision();
-        plans.approve(cluster, 1, one.digest(), "", ANN);
+        PlanRevision one = plans.createPlan(cluster, ANN).revision();
+        plans.approvePlan(cluster, 1, one.digest(), "", ANN);
         planner.sees(new Fact("nodes", "4", Fact.Weight.BINDING));
-        PlanRevision two = plans.make(cluster, ANN).revision();
+        PlanRevision two = plans.createPlan(cluster, ANN).revision();
 
-        plans.approve(cluster, 2, two.digest(), "", BOB);
+        plans.approvePlan(cluster, 2, two.digest(), "", BOB);
 
-        assertThat(plans.approval(cluster)).map(Approval::revision).contains(2);
-        assertThat(plans.approval(cluster, 1)).isEmpty();
-        List<Approval> history = plans.approvals(cluster);
+        assertThat(plans.findActiveApproval(cluster)).map(Approval::revision).contains(2);
+        assertThat(plans.findActiveApproval(cluster, 1)).isEmpty();
+        List<Approval> history = plans.listApprovals(cluster);
         assertThat(history).extracting(Approval::revision).containsExactly(2, 1);
         assertThat(history.get(1).withdrawal()).map(Approval.Withdrawal::by).contains(BOB);
     }
@@ -151,33 +151,33 @@ class PlansTest {
     void aWithdrawnApprovalIsGoneAndCannotBeWithdrawnTwice() {
         ClusterName cluster = imported("withdrawn", FakePlanner.STRATEGY);
         planner.sees(NODES);
-        PlanRevision plan = plans.make(cluster, ANN).revision();
-        plans.approve(cluster, 1, plan.digest(), "", ANN);
+        PlanRevision plan = plans.createPlan(cluster, ANN).revision();
+        plans.approvePlan(cluster, 1, plan.digest(), "", ANN);
 
-        plans.withdraw(cluster, 1, BOB);
+        plans.withdrawApproval(cluster, 1, BOB);
 
-        assertThat(plans.approval(cluster)).isEmpty();
-        assertThatThrownBy(() -> plans.withdraw(cluster, 1, BOB)).hasMessageContaining("is not approved");
+        assertThat(plans.findActiveApproval(cluster)).isEmpty();
+        assertThatThrownBy(() -> plans.withdrawApproval(cluster, 1, BOB)).hasMessageContaining("is not approved");
     }
 
     @Test
     void approvingAgainIsANewApproval() {
         ClusterName cluster = imported("again-approved", FakePlanner.STRATEGY);
         planner.sees(NODES);
-        PlanRevision plan = plans.make(cluster, ANN).revision();
-        Approval first = plans.approve(cluster, 1, plan.digest(), "", ANN);
+        PlanRevision plan = plans.createPlan(cluster, ANN).revision();
+        Approval first = plans.approvePlan(cluster, 1, plan.digest(), "", ANN);
 
-        Approval second = plans.approve(cluster, 1, plan.digest(), "", ANN);
+        Approval second = plans.approvePlan(cluster, 1, plan.digest(), "", ANN);
 
         assertThat(second.at()).isAfterOrEqualTo(first.at());
-        assertThat(plans.approvals(cluster)).hasSize(2);
+        assertThat(plans.listApprovals(cluster)).hasSize(2);
     }
 
     @Test
     void anUnknownStrategyIsRefusedWithTheKnownOnes() {
         ClusterName cluster = imported("unknown", "fly");
 
-        assertThatThrownBy(() -> plans.make(cluster, ANN))
+        assertThatThrownBy(() -> plans.createPlan(cluster, ANN))
                 .asInstanceOf(InstanceOfAssertFactories.type(Refusal.class))
                 .satisfies(refusal -> {
                     assertThat(refusal.kind()).isEqualTo(Refusal.Kind.INVALID);
@@ -191,10 +191,10 @@ class PlansTest {
     void whatIsNotThereIsNotFound() {
         ClusterName cluster = imported("empty", FakePlanner.STRATEGY);
 
-        assertThatThrownBy(() -> plans.find(cluster, "latest")).hasMessageContaining("has no plan yet");
-        assertThatThrownBy(() -> plans.find(cluster, "7")).hasMessageContaining("has no revision 7");
-        assertThatThrownBy(() -> plans.find(cluster, "newest")).hasMessageContaining("is not a revision");
-        assertThatThrownBy(() -> plans.make(new ClusterName("nobody"), ANN))
+        assertThatThrownBy(() -> plans.requireRevision(cluster, "latest")).hasMessageContaining("has no plan yet");
+        assertThatThrownBy(() -> plans.requireRevision(cluster, "7")).hasMessageContaining("has no revision 7");
+        assertThatThrownBy(() -> plans.requireRevision(cluster, "newest")).hasMessageContaining("is not a revision");
+        assertThatThrownBy(() -> plans.createPlan(new ClusterName("nobody"), ANN))
                 .hasMessageContaining("There is no cluster");
     }
 

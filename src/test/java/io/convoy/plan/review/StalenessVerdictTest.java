@@ -48,14 +48,14 @@ class StalenessVerdictTest {
                 .containsExactly(
                         new FactChange("version", Optional.of("5.0.8"), Optional.of("5.0.9"), Weight.REVIEW),
                         new FactChange("nodes", Optional.of("3"), Optional.empty(), Weight.BINDING));
-        assertThat(verdict.objection())
+        assertThat(verdict.findRejectionReason())
                 .contains("the cluster has changed since it was planned (version: was '5.0.8', is"
                         + " '5.0.9'; nodes: was '3', is gone): plan it again");
     }
 
     @Test
     void aPlanThatIsStillSafeMeetsNoObjection() {
-        assertThat(StalenessVerdict.of(THEN, List.of(VERSION, NODES)).objection())
+        assertThat(StalenessVerdict.of(THEN, List.of(VERSION, NODES)).findRejectionReason())
                 .isEmpty();
     }
 
@@ -65,7 +65,7 @@ class StalenessVerdictTest {
                 .mapToObj(i -> new Fact("f" + i, "x", Weight.BINDING))
                 .toList();
 
-        assertThat(StalenessVerdict.of(many, List.of()).objection())
+        assertThat(StalenessVerdict.of(many, List.of()).findRejectionReason())
                 .hasValueSatisfying(text -> assertThat(text).contains("; and 4 more)"));
     }
 }

@@ -74,7 +74,7 @@ class ProvisionerProgramTest {
     void theUnnamedCommandInheritsEverythingButConvoysSecrets() {
         server.put("CONVOY_HOME", "/var/lib/convoy");
 
-        assertThat(ProgramEnvironment.inherited(server, name -> name.endsWith("_CQL"))
+        assertThat(ProgramEnvironment.inheritWithoutSecrets(server, name -> name.endsWith("_CQL"))
                         .variables())
                 .containsOnlyKeys("PATH", "STORE", "CLOUD_PROJECT", "CONVOY_HOME");
     }
@@ -85,7 +85,7 @@ class ProvisionerProgramTest {
                 "CONVOY_PROVISION_COMMAND",
                 "/bin/sh," + script("cat >\"$0.$1\"; env >\"$0.env\"; echo '{\"state\": \"underway\"}'"));
 
-        assertThat(programs().named("command").provide(ORDER)).isInstanceOf(ProvisionState.Underway.class);
+        assertThat(programs().requireProgram("command").provide(ORDER)).isInstanceOf(ProvisionState.Underway.class);
 
         JsonNode order =
                 new ObjectMapper().readTree(directory.resolve("script.provide").toFile());
@@ -162,7 +162,7 @@ class ProvisionerProgramTest {
 
     private ProvisionerProgram named(String text) throws IOException {
         server.put(NAMED + "COMMAND", "/bin/sh," + script(text));
-        return programs().named("gcp-eu");
+        return programs().requireProgram("gcp-eu");
     }
 
     private Path script(String text) throws IOException {

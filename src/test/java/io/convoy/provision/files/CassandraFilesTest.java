@@ -78,7 +78,7 @@ class CassandraFilesTest {
     }
 
     private static Map<String, String> files(Map<String, String> settings) {
-        return CassandraFiles.of(new NodeOrder(
+        return CassandraFiles.render(new NodeOrder(
                 new ClusterName("orders"),
                 "orders-1",
                 new NodeOrder.Placement("europe", "b", Optional.empty()),

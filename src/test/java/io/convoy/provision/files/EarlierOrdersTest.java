@@ -51,6 +51,6 @@ class EarlierOrdersTest {
                 software,
                 "4.1.0",
                 settings);
-        return String.join("", NodeFiles.of(order).values());
+        return String.join("", NodeFiles.render(order).values());
     }
 }

@@ -24,21 +24,21 @@ import java.util.stream.Stream;
 
 /** Creates, finds, compares and approves change plans. */
 @ApplicationScoped
-public class Plans {
+public class PlanService {
 
     /** The revision name that selects a cluster's newest revision. */
     public static final String LATEST = "latest";
 
     private final InventoryStore inventory;
-    private final Planners planners;
+    private final PlannerRegistry planners;
     private final PlanStore store;
     private final ApprovalStore approvals;
     private final PlanLedger ledger;
     private final List<PlanCheck> checks;
 
-    Plans(
+    PlanService(
             InventoryStore inventory,
-            Planners planners,
+            PlannerRegistry planners,
             PlanStore store,
             ApprovalStore approvals,
             PlanLedger ledger,
@@ -56,20 +56,20 @@ public class Plans {
      *
      * @param created false if the plan equals the cluster's latest revision, which is then returned
      */
-    public record Made(PlanRevision revision, boolean created) {}
+    public record PlanningResult(PlanRevision revision, boolean created) {}
 
     /**
      * Inspects the cluster, plans its migration and stores the plan. Planning runs outside any transaction, because it
      * waits for the cluster.
      */
     @Transactional(TxType.NOT_SUPPORTED)
-    public Made make(ClusterName name, Actor by) {
+    public PlanningResult createPlan(ClusterName name, Actor actor) {
         StoredCluster stored = inventory.get(name);
-        ChangePlan plan = planners.of(stored.cluster()).plan(stored.fleet(), stored.cluster());
-        List<Finding> further = checks.stream()
+        ChangePlan plan = planners.requirePlannerFor(stored.cluster()).plan(stored.fleet(), stored.cluster());
+        List<Finding> extraFindings = checks.stream()
                 .flatMap(check -> check.check(stored.cluster(), plan).stream())
                 .toList();
-        return ledger.keep(plan.with(further).withFacts(ProvisioningFacts.of(stored.cluster())), by);
+        return ledger.saveIfChanged(plan.withFindings(extraFindings).withFacts(ProvisioningFacts.of(stored.cluster())), actor);
     }
 
     /**
@@ -77,10 +77,10 @@ public class Plans {
      * contacts the cluster, outside any transaction.
      */
     @Transactional(TxType.NOT_SUPPORTED)
-    public Optional<List<String>> clients(Cluster cluster) {
+    public Optional<List<String>> describeClients(Cluster cluster) {
         return cluster.target().isEmpty()
                 ? Optional.empty()
-                : planners.of(cluster).clients(cluster);
+                : planners.requirePlannerFor(cluster).clients(cluster);
     }
 
     /**
@@ -88,9 +88,9 @@ public class Plans {
      * as not found.
      */
     @Transactional(dontRollbackOn = Refusal.class)
-    public PlanRevision find(ClusterName cluster, String revision) {
+    public PlanRevision requireRevision(ClusterName cluster, String revision) {
         if (revision.equals(LATEST)) {
-            return latest(cluster)
+            return findLatest(cluster)
                     .orElseThrow(() -> Refusal.notFound(
                             "Cluster " + cluster + " has no plan yet. Create one with ./convoy plan " + cluster));
         }
@@ -100,36 +100,36 @@ public class Plans {
         if (!revision.matches("[1-9]\\d{0,8}")) {
             throw Refusal.notFound("'" + revision + "' is not a revision: write a number or '" + LATEST + "'");
         }
-        return find(cluster, Integer.parseInt(revision));
+        return requireRevision(cluster, Integer.parseInt(revision));
     }
 
     @Transactional(dontRollbackOn = Refusal.class)
-    public PlanRevision find(ClusterName cluster, int revision) {
-        return ledger.find(cluster, revision);
+    public PlanRevision requireRevision(ClusterName cluster, int revision) {
+        return ledger.requireRevision(cluster, revision);
     }
 
     @Transactional(dontRollbackOn = Refusal.class)
-    public Optional<PlanRevision> latest(ClusterName cluster) {
-        return store.latest(cluster);
+    public Optional<PlanRevision> findLatest(ClusterName cluster) {
+        return store.findLatest(cluster);
     }
 
     /** Returns all revisions of a cluster's plan, newest first. */
     @Transactional
-    public List<PlanRevision> revisions(ClusterName cluster) {
-        return store.all(cluster);
+    public List<PlanRevision> listRevisions(ClusterName cluster) {
+        return store.findRevisions(cluster);
     }
 
     /** Returns the changes from the earlier revision to the later one. */
     @Transactional
-    public PlanDifference difference(ClusterName cluster, int earlier, int later) {
+    public PlanDifference compareRevisions(ClusterName cluster, int earlier, int later) {
         return PlanDifference.between(
-                find(cluster, earlier).plan(), find(cluster, later).plan());
+                requireRevision(cluster, earlier).plan(), requireRevision(cluster, later).plan());
     }
 
     /** Compares a plan's facts with the live cluster, outside any transaction. */
     @Transactional(TxType.NOT_SUPPORTED)
-    public StalenessVerdict staleness(ClusterName name, int revision) {
-        return staleness(ledger.find(name, revision));
+    public StalenessVerdict checkStaleness(ClusterName name, int revision) {
+        return checkStaleness(ledger.requireRevision(name, revision));
     }
 
     /**
@@ -138,68 +138,68 @@ public class Plans {
      * changed facts.
      */
     @Transactional(TxType.NOT_SUPPORTED)
-    public Approval approve(ClusterName name, int revision, Digest digest, String comment, Actor by) {
-        PlanRevision plan = ledger.find(name, revision);
-        refuseOtherDigest(plan, digest);
-        refuseBlocked(plan);
-        refuseStale(plan);
-        return ledger.approve(plan, comment, by);
+    public Approval approvePlan(ClusterName name, int revision, Digest digest, String comment, Actor actor) {
+        PlanRevision plan = ledger.requireRevision(name, revision);
+        requireMatchingDigest(plan, digest);
+        requireNoBlockers(plan);
+        requireNotStale(plan);
+        return ledger.recordApproval(plan, comment, actor);
     }
 
     /** Withdraws the approval of a revision. The request is rejected if the revision is not approved. */
     @Transactional
-    public Approval withdraw(ClusterName name, int revision, Actor by) {
-        return ledger.withdraw(find(name, revision), by)
+    public Approval withdrawApproval(ClusterName name, int revision, Actor actor) {
+        return ledger.withdrawApproval(requireRevision(name, revision), actor)
                 .orElseThrow(() -> Refusal.notFound(
                         "Revision " + revision + " of the plan of cluster " + name + " is not approved"));
     }
 
     /** Returns the cluster's active approval, whichever revision it is for. */
     @Transactional
-    public Optional<Approval> approval(ClusterName cluster) {
-        return approvals.standing(cluster);
+    public Optional<Approval> findActiveApproval(ClusterName cluster) {
+        return approvals.findActive(cluster);
     }
 
     /** Returns the active approval of every cluster that has one. */
     @Transactional
-    public Map<ClusterName, Approval> standingApprovals() {
-        return approvals.standing();
+    public Map<ClusterName, Approval> findActiveApprovals() {
+        return approvals.findAllActive();
     }
 
     /** Returns every cluster for which a plan was ever made. */
     @Transactional
-    public Set<ClusterName> planned() {
-        return store.planned();
+    public Set<ClusterName> findPlannedClusters() {
+        return store.findPlannedClusters();
     }
 
     /** Returns the cluster's active approval if it is for the given revision. */
     @Transactional
-    public Optional<Approval> approval(ClusterName cluster, int revision) {
-        return approvals.standing(cluster).filter(approval -> approval.revision() == revision);
+    public Optional<Approval> findActiveApproval(ClusterName cluster, int revision) {
+        return approvals.findActive(cluster).filter(approval -> approval.revision() == revision);
     }
 
     /** Returns all approvals of the cluster's plans, including withdrawn ones, newest first. */
     @Transactional
-    public List<Approval> approvals(ClusterName cluster) {
-        return approvals.approvals(cluster);
+    public List<Approval> listApprovals(ClusterName cluster) {
+        return approvals.findHistory(cluster);
     }
 
-    private StalenessVerdict staleness(PlanRevision revision) {
+    private StalenessVerdict checkStaleness(PlanRevision revision) {
         Cluster cluster = inventory.get(revision.cluster()).cluster();
-        List<Fact> now = Stream.concat(
-                        planners.of(cluster).facts(cluster).stream(), ProvisioningFacts.of(cluster).stream())
+        List<Fact> currentFacts = Stream.concat(
+                        planners.requirePlannerFor(cluster).facts(cluster).stream(), ProvisioningFacts.of(cluster).stream())
                 .toList();
-        return StalenessVerdict.of(revision.plan().facts(), now);
+        return StalenessVerdict.of(revision.plan().facts(), currentFacts);
     }
 
-    private static void refuseOtherDigest(PlanRevision plan, Digest digest) {
+    private static void requireMatchingDigest(PlanRevision plan, Digest digest) {
         if (!plan.digest().equals(digest)) {
             throw Refusal.conflict("Revision " + plan.revision() + " of the plan of cluster " + plan.cluster()
                     + " has the digest " + plan.digest() + ", not " + digest + ": review it and approve that digest");
         }
     }
 
-    private static void refuseBlocked(PlanRevision plan) {
+    private static void requireNoBlockers(PlanRevision plan) {
         List<Problem> blockers = plan.plan().findings().stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
                 .map(finding -> Problem.at("", finding.subject() + ": " + finding.message() + " " + finding.remedy()))
@@ -212,12 +212,12 @@ public class Plans {
         }
     }
 
-    private void refuseStale(PlanRevision plan) {
-        StalenessVerdict verdict = staleness(plan);
-        verdict.objection().ifPresent(objection -> {
+    private void requireNotStale(PlanRevision plan) {
+        StalenessVerdict verdict = checkStaleness(plan);
+        verdict.findRejectionReason().ifPresent(reason -> {
             throw Refusal.conflict(
                     "Revision " + plan.revision() + " of the plan of cluster " + plan.cluster() + " is stale: "
-                            + objection,
+                            + reason,
                     verdict.changed().stream()
                             .map(change -> Problem.at("/facts", change.toString()))
                             .toList());

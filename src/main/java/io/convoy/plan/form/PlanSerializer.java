@@ -13,42 +13,42 @@ import io.convoy.plan.model.ChangePlan;
  * <p>The YAML is canonical: equal plans produce equal bytes on every machine and at any time, and {@link #digestOf} is
  * computed over those bytes. Parsing a written plan returns an equal plan.
  */
-public final class PlanForm {
+public final class PlanSerializer {
 
     private static final String API_VERSION = "convoy/v1";
     private static final String KIND = "ChangePlan";
 
-    private PlanForm() {}
+    private PlanSerializer() {}
 
-    public static String yaml(ChangePlan plan) {
-        return written(PlanMapper.YAML, plan);
+    public static String toYaml(ChangePlan plan) {
+        return serialize(PlanMapper.YAML, plan);
     }
 
-    public static String json(ChangePlan plan) {
-        return written(PlanMapper.JSON, plan) + "\n";
+    public static String toJson(ChangePlan plan) {
+        return serialize(PlanMapper.JSON, plan) + "\n";
     }
 
     /** Parses a plan from YAML, and throws {@link IllegalArgumentException} if the text is not a change plan. */
     public static ChangePlan fromYaml(String text) {
-        return read(PlanMapper.YAML, text);
+        return deserialize(PlanMapper.YAML, text);
     }
 
     /** Parses a plan from JSON, and throws {@link IllegalArgumentException} if the text is not a change plan. */
     public static ChangePlan fromJson(String text) {
-        return read(PlanMapper.JSON, text);
+        return deserialize(PlanMapper.JSON, text);
     }
 
     /** Returns the digest of the plan's canonical YAML, which identifies the plan in an approval. */
-    public static Digest digest(ChangePlan plan) {
-        return Digest.of(yaml(plan));
+    public static Digest digestOf(ChangePlan plan) {
+        return Digest.of(toYaml(plan));
     }
 
     /** Converts a part of a plan to a JSON tree, for field-by-field comparison. */
-    public static JsonNode tree(Object part) {
+    public static JsonNode toTree(Object part) {
         return PlanMapper.JSON.valueToTree(part);
     }
 
-    private static String written(ObjectMapper mapper, ChangePlan plan) {
+    private static String serialize(ObjectMapper mapper, ChangePlan plan) {
         ObjectNode document =
                 mapper.createObjectNode().put("apiVersion", API_VERSION).put("kind", KIND);
         document.setAll(mapper.<ObjectNode>valueToTree(plan));
@@ -59,21 +59,21 @@ public final class PlanForm {
         }
     }
 
-    private static ChangePlan read(ObjectMapper mapper, String text) {
+    private static ChangePlan deserialize(ObjectMapper mapper, String text) {
         try {
             JsonNode document = mapper.readTree(text);
             if (!(document instanceof ObjectNode plan)) {
                 throw new IllegalArgumentException("This is not a change plan: " + KIND + " documents are mappings");
             }
-            take(plan, "apiVersion", API_VERSION);
-            take(plan, "kind", KIND);
+            removeRequiredHeader(plan, "apiVersion", API_VERSION);
+            removeRequiredHeader(plan, "kind", KIND);
             return mapper.treeToValue(plan, ChangePlan.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("This is not a change plan: " + e.getOriginalMessage(), e);
         }
     }
 
-    private static void take(ObjectNode document, String key, String expected) {
+    private static void removeRequiredHeader(ObjectNode document, String key, String expected) {
         JsonNode value = document.remove(key);
         if (value == null || !value.asText().equals(expected)) {
             throw new IllegalArgumentException(

@@ -10,38 +10,38 @@ import java.util.stream.Collectors;
  * Renders a plan's overview as Markdown: a Mermaid diagram of the cluster before and after the migration, and a summary
  * of its data.
  */
-final class OverviewChapter {
+final class OverviewMarkdown {
 
-    private OverviewChapter() {}
+    private OverviewMarkdown() {}
 
     /** Returns the overview as Markdown paragraphs. */
-    static List<String> of(Overview overview) {
+    static List<String> render(Overview overview) {
         List<String> lines = new ArrayList<>(List.of("```mermaid", "flowchart LR"));
-        lines.addAll(part("before", "Before", overview.before()));
-        lines.addAll(part("after", "After", overview.after()));
+        lines.addAll(renderSubgraph("before", "Before", overview.before()));
+        lines.addAll(renderSubgraph("after", "After", overview.after()));
         lines.add("    before ==> after");
         lines.add("```");
-        String picture = String.join("\n", lines);
-        return overview.data().isEmpty() ? List.of(picture) : List.of(picture, data(overview));
+        String diagram = String.join("\n", lines);
+        return overview.data().isEmpty() ? List.of(diagram) : List.of(diagram, describeData(overview));
     }
 
-    private static List<String> part(String id, String title, List<Site> sites) {
+    private static List<String> renderSubgraph(String id, String title, List<Site> sites) {
         List<String> lines = new ArrayList<>(List.of("    subgraph " + id + "[\"" + title + "\"]"));
         for (int i = 0; i < sites.size(); i++) {
-            lines.add("        " + id + i + "[\"" + words(sites.get(i)) + "\"]");
+            lines.add("        " + id + i + "[\"" + siteLabel(sites.get(i)) + "\"]");
         }
         lines.add("    end");
         return lines;
     }
 
-    private static String words(Site site) {
-        String free = site.free()
+    private static String siteLabel(Site site) {
+        String freeSpaceText = site.free()
                 .map(size -> "<br/>at least " + size + " of disk free on each")
                 .orElse("");
-        return (site.name() + "<br/>" + site.place() + "<br/>" + site.machines()).replace("\"", "#quot;") + free;
+        return (site.name() + "<br/>" + site.place() + "<br/>" + site.machines()).replace("\"", "#quot;") + freeSpaceText;
     }
 
-    private static String data(Overview overview) {
+    private static String describeData(Overview overview) {
         return "Data, with all replicas, is at most: "
                 + overview.data().stream()
                         .map(share -> "`" + share.name() + "` " + share.size())

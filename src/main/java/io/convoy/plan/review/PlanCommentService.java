@@ -18,16 +18,16 @@ import java.util.Optional;
 /** Manages reviewers' comments on plans, and records every change in the audit log. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = Refusal.class)
-public class PlanComments {
+public class PlanCommentService {
 
-    private static final int LONGEST = 4_000;
+    private static final int MAX_LENGTH = 4_000;
 
     private final CommentStore store;
     private final PlanStore plans;
     private final AuditLog audit;
     private final Clock clock;
 
-    PlanComments(CommentStore store, PlanStore plans, AuditLog audit, Clock clock) {
+    PlanCommentService(CommentStore store, PlanStore plans, AuditLog audit, Clock clock) {
         this.store = store;
         this.plans = plans;
         this.audit = audit;
@@ -35,17 +35,17 @@ public class PlanComments {
     }
 
     /** Returns the comments on all revisions of a cluster's plan, oldest first. */
-    public List<PlanComment> all(ClusterName cluster) {
-        return store.all(cluster);
+    public List<PlanComment> findByCluster(ClusterName cluster) {
+        return store.findByCluster(cluster);
     }
 
     /** Returns the open comments of all clusters, oldest first. */
-    public List<PlanComment> open() {
-        return store.open();
+    public List<PlanComment> findAllOpen() {
+        return store.findAllOpen();
     }
 
     /** Adds a comment. A blank text, or a step that the plan does not have, is rejected. */
-    public PlanComment add(PlanRevision plan, Optional<StepId> step, String text, Actor by) {
+    public PlanComment addComment(PlanRevision plan, Optional<StepId> step, String text, Actor actor) {
         step.filter(id -> plan.plan().steps().stream()
                         .noneMatch(planned -> planned.id().equals(id)))
                 .ifPresent(id -> {
@@ -55,71 +55,71 @@ public class PlanComments {
         row.cluster = plan.cluster().value();
         row.revision = plan.revision();
         row.step = step.map(StepId::value).orElse(null);
-        row.text = checked("/text", text);
-        row.writtenBy = by.name();
+        row.text = validateText("/text", text);
+        row.writtenBy = actor.name();
         row.writtenAt = clock.instant().truncatedTo(ChronoUnit.MICROS);
         store.persistAndFlush(row);
-        record(by, "plan.commented", row, text);
-        return row.comment();
+        writeAuditEntry(actor, "plan.commented", row, text);
+        return row.toComment();
     }
 
     /** Marks a comment as resolved. A comment that is already resolved is rejected with a conflict. */
-    public PlanComment resolve(ClusterName cluster, long id, String answer, Actor by) {
-        plans.lock();
-        CommentRow row = existing(cluster, id);
+    public PlanComment resolveComment(ClusterName cluster, long id, String answer, Actor actor) {
+        plans.lockForWriting();
+        CommentRow row = requireRow(cluster, id);
         if (row.resolvedAt != null) {
             throw Refusal.conflict("Comment " + id + " was resolved by " + row.resolvedBy + " already");
         }
-        row.resolvedBy = by.name();
+        row.resolvedBy = actor.name();
         row.resolvedAt = clock.instant().truncatedTo(ChronoUnit.MICROS);
-        row.resolution = answer.isBlank() ? "" : checked("/answer", answer);
-        record(by, "plan.comment-resolved", row, answer);
-        return row.comment();
+        row.resolution = answer.isBlank() ? "" : validateText("/answer", answer);
+        writeAuditEntry(actor, "plan.comment-resolved", row, answer);
+        return row.toComment();
     }
 
     /** Reopens a resolved comment. An open comment is left unchanged. */
-    public PlanComment reopen(ClusterName cluster, long id, Actor by) {
-        plans.lock();
-        CommentRow row = existing(cluster, id);
+    public PlanComment reopenComment(ClusterName cluster, long id, Actor actor) {
+        plans.lockForWriting();
+        CommentRow row = requireRow(cluster, id);
         if (row.resolvedAt != null) {
             row.resolvedBy = null;
             row.resolvedAt = null;
             row.resolution = null;
-            record(by, "plan.comment-reopened", row, "");
+            writeAuditEntry(actor, "plan.comment-reopened", row, "");
         }
-        return row.comment();
+        return row.toComment();
     }
 
     /** Rejects an approval while the cluster has open comments. */
-    void refuseOpen(ClusterName cluster) {
-        List<PlanComment> open = store.open(cluster);
-        if (!open.isEmpty()) {
+    void requireNoOpenComments(ClusterName cluster) {
+        List<PlanComment> openComments = store.findOpen(cluster);
+        if (!openComments.isEmpty()) {
             throw Refusal.conflict(
-                    "The plan of cluster " + cluster + " has " + Plurals.format(open.size(), "open comment")
+                    "The plan of cluster " + cluster + " has " + Plurals.format(openComments.size(), "open comment")
                             + ": answer and resolve them first",
-                    open.stream()
+                    openComments.stream()
                             .map(comment ->
-                                    Problem.at("", comment.by() + " on " + comment.place() + ": " + comment.text()))
+                                    Problem.at("", comment.by() + " on " + comment.describeLocation() + ": " + comment.text()))
                             .toList());
         }
     }
 
-    private CommentRow existing(ClusterName cluster, long id) {
-        return store.find(cluster, id)
+    private CommentRow requireRow(ClusterName cluster, long id) {
+        return store.findRow(cluster, id)
                 .orElseThrow(() -> Refusal.notFound("There is no comment " + id + " on the plans of " + cluster));
     }
 
-    private static String checked(String pointer, String text) {
-        if (text.isBlank() || text.length() > LONGEST) {
-            throw Refusal.invalidAt(pointer, "A comment has 1 to " + LONGEST + " characters");
+    private static String validateText(String pointer, String text) {
+        if (text.isBlank() || text.length() > MAX_LENGTH) {
+            throw Refusal.invalidAt(pointer, "A comment has 1 to " + MAX_LENGTH + " characters");
         }
         return text.strip();
     }
 
-    private void record(Actor by, String act, CommentRow row, String text) {
+    private void writeAuditEntry(Actor actor, String action, CommentRow row, String text) {
         audit.record(
-                by,
-                act,
+                actor,
+                action,
                 "cluster:" + row.cluster,
                 Map.of(
                         "comment",

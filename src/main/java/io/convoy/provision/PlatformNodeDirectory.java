@@ -12,17 +12,17 @@ import java.util.Optional;
  * every restart. It is consulted if the inventory has neither. If the platform does not respond, the results are empty
  * and no error is raised.
  */
-public interface NodeDirectory {
+public interface PlatformNodeDirectory {
 
     /** Returns the current client endpoints of the cluster's nodes. */
-    List<Endpoint> endpoints(Cluster cluster);
+    List<Endpoint> findEndpoints(Cluster cluster);
 
     /** Returns the superuser's login as {@code user:password}, reading it again on every call. */
-    Optional<String> login(Cluster cluster);
+    Optional<String> findLogin(Cluster cluster);
 
     /**
      * Opens a connection to a port on a node's loopback interface, or returns empty if the platform has no node with
      * this address.
      */
-    Optional<Socket> forward(Cluster cluster, String address, int port) throws IOException;
+    Optional<Socket> forwardPort(Cluster cluster, String address, int port) throws IOException;
 }

@@ -9,30 +9,30 @@ import java.util.Optional;
 
 /** Combines a plan revision with the cluster's approval, the changes since that approval, and the comments. */
 @ApplicationScoped
-public class PlanReviews {
+public class PlanReviewAssembler {
 
     private final PlanStore plans;
     private final ApprovalStore approvals;
     private final CommentStore comments;
 
-    PlanReviews(PlanStore plans, ApprovalStore approvals, CommentStore comments) {
+    PlanReviewAssembler(PlanStore plans, ApprovalStore approvals, CommentStore comments) {
         this.plans = plans;
         this.approvals = approvals;
         this.comments = comments;
     }
 
     @Transactional(dontRollbackOn = Refusal.class)
-    public PlanReview of(PlanRevision revision) {
+    public PlanReview assembleReview(PlanRevision revision) {
         ClusterName cluster = revision.cluster();
-        Optional<Approval> approval = approvals.standing(cluster);
+        Optional<Approval> approval = approvals.findActive(cluster);
         return new PlanReview(
                 revision,
                 PlanDocument.of(revision.plan()),
                 approval,
                 approval.map(Approval::revision)
                         .filter(approved -> approved != revision.revision())
-                        .flatMap(approved -> plans.find(cluster, approved))
+                        .flatMap(approved -> plans.findRevision(cluster, approved))
                         .map(approved -> PlanDifference.between(approved.plan(), revision.plan())),
-                comments.all(cluster));
+                comments.findByCluster(cluster));
     }
 }

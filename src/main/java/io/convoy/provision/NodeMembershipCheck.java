@@ -11,7 +11,7 @@ import java.util.Optional;
  * Checks whether nodes still hold data or a role in their cluster. Such nodes are never stopped permanently or deleted,
  * even on a retry. Each engine implements this for its software.
  */
-public interface Membership {
+public interface NodeMembershipCheck {
 
     /** Returns whether this check handles clusters of the given software. */
     boolean knows(String software);

@@ -5,21 +5,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Finds the provisioner of a cluster. */
-public final class Provisioners {
+public final class ProvisionerSelector {
 
     private final Function<Cluster, Provisioner> byCluster;
 
-    private Provisioners(Function<Cluster, Provisioner> byCluster) {
+    private ProvisionerSelector(Function<Cluster, Provisioner> byCluster) {
         this.byCluster = byCluster;
     }
 
     /** Uses one provisioner for all clusters. */
-    public Provisioners(Supplier<Provisioner> only) {
-        this.byCluster = any -> only.get();
+    public ProvisionerSelector(Supplier<Provisioner> provisioner) {
+        this.byCluster = any -> provisioner.get();
     }
 
-    public static Provisioners selectedBy(Function<Cluster, Provisioner> selection) {
-        return new Provisioners(selection);
+    public static ProvisionerSelector selectedBy(Function<Cluster, Provisioner> selection) {
+        return new ProvisionerSelector(selection);
     }
 
     /**
@@ -27,7 +27,7 @@ public final class Provisioners {
      *
      * @throws IllegalStateException if the server has no provisioner of that name
      */
-    public Provisioner of(Cluster cluster) {
+    public Provisioner provisionerFor(Cluster cluster) {
         return byCluster.apply(cluster);
     }
 }

@@ -21,12 +21,12 @@ import java.util.Optional;
  * operator its question before the data is copied.
  */
 @Singleton
-final class PretendedMove implements Planner {
+final class PretendPlanner implements Planner {
 
     static final String LABEL = "pretend";
     static final String GATE = "pretend-gate";
 
-    private static final Duration USUAL = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
 
     @Override
     public String strategy() {
@@ -35,23 +35,23 @@ final class PretendedMove implements Planner {
 
     @Override
     public ChangePlan plan(String fleet, Cluster cluster) {
-        Optional<Duration> length = length(cluster);
-        Duration all = length.orElse(USUAL);
+        Optional<Duration> duration = parseDuration(cluster);
+        Duration totalDuration = duration.orElse(DEFAULT_DURATION);
         List<StepDraft> drafts = new ArrayList<>(List.of(
-                step("provision", "creating the new nodes", all, 20),
-                step("rebuild", "copying the data", all, 50),
-                step("verification", "comparing both sides", all, 20),
-                step("retirement", "retiring the old nodes", all, 10)));
-        Optional.ofNullable(cluster.labels().get(GATE)).ifPresent(question -> drafts.add(1, gate(question)));
+                pretendStep("provision", "creating the new nodes", totalDuration, 20),
+                pretendStep("rebuild", "copying the data", totalDuration, 50),
+                pretendStep("verification", "comparing both sides", totalDuration, 20),
+                pretendStep("retirement", "retiring the old nodes", totalDuration, 10)));
+        Optional.ofNullable(cluster.labels().get(GATE)).ifPresent(question -> drafts.add(1, gateStep(question)));
         ChangePlan plan = new ChangePlan(
                 fleet,
                 cluster.name(),
                 strategy(),
                 "Nothing is moved: each step waits for its duration and changes nothing.",
-                length.isPresent() ? List.of(pretended()) : List.of(pretended(), unreadable(cluster)),
+                duration.isPresent() ? List.of(pretendNote()) : List.of(pretendNote(), invalidDurationFinding(cluster)),
                 facts(cluster),
-                StepDraft.numbered(drafts));
-        return plan.with(Overview.of(cluster, Map.of(), Map.of()));
+                StepDraft.assignIds(drafts));
+        return plan.withOverview(Overview.of(cluster, Map.of(), Map.of()));
     }
 
     @Override
@@ -59,30 +59,30 @@ final class PretendedMove implements Planner {
         return List.of();
     }
 
-    private static StepDraft step(String phase, String work, Duration all, int percent) {
-        Duration part = all.multipliedBy(percent).dividedBy(100);
-        return StepDraft.of(phase, phase, "Pretend: " + work, new GeneralStep.Pretend(work, part), part)
-                .undoneBy(new GeneralStep.Pretend("undoing " + work, part.dividedBy(2)), "Takes half as long");
+    private static StepDraft pretendStep(String phase, String activity, Duration totalDuration, int percent) {
+        Duration stepDuration = totalDuration.multipliedBy(percent).dividedBy(100);
+        return StepDraft.of(phase, phase, "Pretend: " + activity, new GeneralStep.Pretend(activity, stepDuration), stepDuration)
+                .undoneBy(new GeneralStep.Pretend("undoing " + activity, stepDuration.dividedBy(2)), "Takes half as long");
     }
 
-    private static StepDraft gate(String question) {
-        return StepDraft.of("provision", "gate", question, new GeneralStep.Gate(question), USUAL)
-                .within(Duration.ofDays(1))
-                .because("People rehearse their part, too.")
+    private static StepDraft gateStep(String question) {
+        return StepDraft.of("provision", "gate", question, new GeneralStep.Gate(question), DEFAULT_DURATION)
+                .withTimeLimit(Duration.ofDays(1))
+                .withReason("People rehearse their part, too.")
                 .notUndone("This step changes nothing.");
     }
 
     /** Returns the duration from the cluster's label, the default if the label is absent, or empty if it is invalid. */
-    private static Optional<Duration> length(Cluster cluster) {
-        String said = cluster.labels().getOrDefault(LABEL, USUAL.toString());
+    private static Optional<Duration> parseDuration(Cluster cluster) {
+        String labelValue = cluster.labels().getOrDefault(LABEL, DEFAULT_DURATION.toString());
         try {
-            return Optional.of(DurationText.parse(said)).filter(length -> !length.isNegative());
+            return Optional.of(DurationText.parse(labelValue)).filter(duration -> !duration.isNegative());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static Finding pretended() {
+    private static Finding pretendNote() {
         return new Finding(
                 Finding.Severity.NOTE,
                 "strategy pretend",
@@ -90,7 +90,7 @@ final class PretendedMove implements Planner {
                 "To move it, name another strategy.");
     }
 
-    private static Finding unreadable(Cluster cluster) {
+    private static Finding invalidDurationFinding(Cluster cluster) {
         return new Finding(
                 Finding.Severity.BLOCKER,
                 "label " + LABEL,

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 
 /** Holds all planners, indexed by strategy. */
 @ApplicationScoped
-class Planners {
+class PlannerRegistry {
 
     private final Map<String, Planner> byStrategy = new TreeMap<>();
 
-    Planners(@Any Instance<Planner> planners) {
+    PlannerRegistry(@Any Instance<Planner> planners) {
         for (Planner planner : planners) {
             if (byStrategy.put(planner.strategy(), planner) != null) {
                 throw new IllegalStateException("Two planners plan '" + planner.strategy() + "'");
@@ -27,24 +27,24 @@ class Planners {
      * Returns the planner for the strategy in the cluster's target. A missing or unknown strategy is rejected with a
      * list of the available ones.
      */
-    Planner of(Cluster cluster) {
+    Planner requirePlannerFor(Cluster cluster) {
         String strategy = cluster.target()
                 .map(MigrationTarget::strategy)
                 .orElseThrow(() -> Refusal.invalidAt(
                         "/target",
                         "Cluster " + cluster.name() + " has no target. Set one in the inventory, with one of the"
-                                + " strategies " + known()));
+                                + " strategies " + listStrategies()));
         Planner planner = byStrategy.get(strategy);
         if (planner == null) {
             throw Refusal.invalidAt(
                     "/target/strategy",
                     "Cluster " + cluster.name() + ": unknown strategy '" + strategy + "'. Available strategies: "
-                            + known());
+                            + listStrategies());
         }
         return planner;
     }
 
-    private String known() {
+    private String listStrategies() {
         return String.join(", ", byStrategy.keySet());
     }
 }

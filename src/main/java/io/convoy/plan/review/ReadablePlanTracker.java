@@ -1,0 +1,29 @@
+package io.convoy.plan.review;
+
+import io.convoy.audit.Unreadable;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Remembers which stored plans were parsed successfully. Plans never change, so each needs to be checked only once. */
+final class ReadablePlanTracker {
+
+    private static final int BATCH_SIZE = 20;
+
+    private final Set<Long> readableIds = new HashSet<>();
+
+    /** Returns the next batch of ids that are not yet known to be readable. */
+    synchronized List<Long> selectNextBatch(List<Long> ids) {
+        return ids.stream().filter(id -> !readableIds.contains(id)).limit(BATCH_SIZE).toList();
+    }
+
+    /** Marks all rows except the unreadable ones as readable, and returns {@code unreadable} unchanged. */
+    synchronized List<Unreadable> recordResults(List<PlanRow> rows, List<Unreadable> unreadable) {
+        Set<String> unreadableNames = new HashSet<>();
+        unreadable.forEach(entry -> unreadableNames.add(entry.name()));
+        rows.stream()
+                .filter(row -> !unreadableNames.contains(row.cluster + "/" + row.revision))
+                .forEach(row -> readableIds.add(row.id));
+        return unreadable;
+    }
+}

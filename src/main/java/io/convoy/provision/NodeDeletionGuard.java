@@ -1,0 +1,58 @@
+package io.convoy.provision;
+
+import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.ForeignChanges;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.PlannedNode;
+import io.quarkus.arc.All;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Checks the preconditions for deleting nodes, whichever provisioner deletes them. The {@link NodeMembershipCheck} must
+ * confirm that the cluster no longer uses them, and the cluster must have no unaccepted drift from its plan.
+ */
+@Singleton
+public class NodeDeletionGuard {
+
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
+
+    private final List<NodeMembershipCheck> membershipChecks;
+    private final ForeignChanges changes;
+
+    public NodeDeletionGuard(@All List<NodeMembershipCheck> membershipChecks, ForeignChanges changes) {
+        this.membershipChecks = membershipChecks;
+        this.changes = changes;
+    }
+
+    /** Returns the outcome that currently prevents the step, or empty if its nodes may be deleted. */
+    public Optional<Outcome> checkStep(RetireNodes step, StepContext context) {
+        return findFirstObstacle(step, check -> check.obstacle(context, step, step.nodes()))
+                .or(() -> checkDrift(context))
+                .or(() -> findFirstObstacle(step, check -> check.withdrawal(context, step, step.nodes())));
+    }
+
+    /** Returns an outcome if the cluster still uses any of the given nodes of the step. */
+    Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
+        return findFirstObstacle(step, check -> check.obstacle(context, step, nodes).or(() -> check.withdrawal(context, step, nodes)));
+    }
+
+    private Optional<Outcome> findFirstObstacle(RetireNodes step, Function<NodeMembershipCheck, Optional<Outcome>> query) {
+        return membershipChecks.stream()
+                .filter(membershipCheck -> membershipCheck.knows(step.software()))
+                .flatMap(membershipCheck -> query.apply(membershipCheck).stream())
+                .findFirst();
+    }
+
+    private Optional<Outcome> checkDrift(StepContext context) {
+        List<Difference> differences = changes.unaccepted(context.run());
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Outcome.Blocked("No node was deleted. " + Difference.words(differences), RECHECK_INTERVAL));
+    }
+}
