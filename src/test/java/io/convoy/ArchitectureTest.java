@@ -308,7 +308,7 @@ class ArchitectureTest {
                 .that()
                 .haveFullyQualifiedName("io.convoy.execution.run.RunState")
                 .or()
-                .haveFullyQualifiedName("io.convoy.execution.engine.Claim")
+                .haveFullyQualifiedName("io.convoy.execution.engine.ClaimDecision")
                 .or()
                 .haveFullyQualifiedName("io.convoy.execution.engine.Settlement")
                 .or()

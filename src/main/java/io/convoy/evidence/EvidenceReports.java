@@ -9,7 +9,7 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.evidence.Evidence.OperatorDecision;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunReport;
@@ -46,12 +46,12 @@ public class EvidenceReports {
             "cluster.changed",
             "cluster.change-accepted");
 
-    private final Runs runs;
+    private final RunService runs;
     private final PlanService plans;
     private final AuditLog audit;
     private final NoteStore noteStore;
 
-    EvidenceReports(Runs runs, PlanService plans, AuditLog audit, NoteStore noteStore) {
+    EvidenceReports(RunService runs, PlanService plans, AuditLog audit, NoteStore noteStore) {
         this.noteStore = noteStore;
         this.runs = runs;
         this.plans = plans;
@@ -64,7 +64,7 @@ public class EvidenceReports {
      */
     @Transactional(dontRollbackOn = Refusal.class)
     public EvidenceDocument createReport(ClusterName cluster, Actor actor) {
-        Run run = runs.latest(cluster)
+        Run run = runs.findLatest(cluster)
                 .orElseThrow(() ->
                         Refusal.notFound("Cluster " + cluster + " has not begun to move, so nothing was proven yet"));
         EvidenceDocument document = EvidenceDocument.of(collectEvidence(run));
@@ -75,7 +75,7 @@ public class EvidenceReports {
     }
 
     private Evidence collectEvidence(Run run) {
-        RunReport report = runs.report(run.id());
+        RunReport report = runs.createReport(run.id());
         PlanDocument plan =
                 PlanDocument.of(plans.requireRevision(run.cluster(), run.planRevision()).plan());
         return Evidence.of(

@@ -20,13 +20,13 @@ public record NodeStatus(
         String datacenter,
         String rack,
         boolean member,
-        Lifecycle lifecycle,
+        NodeLifecycle lifecycle,
         Instant since,
         Optional<ObservedNode.Operation> operation,
         boolean fullyAvailable,
         String reason) {
 
-    static NodeStatus seen(ObservedNode node, String name, Instant since) {
+    static NodeStatus fromObservation(ObservedNode node, String name, Instant since) {
         return new NodeStatus(
                 name,
                 node.address(),
@@ -35,34 +35,34 @@ public record NodeStatus(
                 node.lifecycle().isInService(),
                 node.lifecycle(),
                 since,
-                node.operation().map(NodeStatus::inHundredths),
+                node.operation().map(NodeStatus::roundProgress),
                 node.fullyAvailable(),
                 node.reason());
     }
 
-    private static ObservedNode.Operation inHundredths(ObservedNode.Operation operation) {
+    private static ObservedNode.Operation roundProgress(ObservedNode.Operation operation) {
         OptionalDouble progress = operation.progress().isEmpty()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(Math.floor(operation.progress().getAsDouble() * 100) / 100);
         return new ObservedNode.Operation(operation.kind(), progress, operation.etaSeconds());
     }
 
-    NodeStatus unavailable(String why) {
+    NodeStatus markUnavailable(String newReason) {
         return fullyAvailable
-                ? new NodeStatus(name, address, datacenter, rack, member, lifecycle, since, operation, false, why)
+                ? new NodeStatus(name, address, datacenter, rack, member, lifecycle, since, operation, false, newReason)
                 : this;
     }
 
-    NodeStatus became(Lifecycle next, Instant now, boolean stillMember, String why) {
-        Instant start = lifecycle == next ? since : now;
-        return new NodeStatus(name, address, datacenter, rack, stillMember, next, start, Optional.empty(), false, why);
+    NodeStatus withLifecycle(NodeLifecycle newLifecycle, Instant now, boolean stillMember, String newReason) {
+        Instant stageStart = lifecycle == newLifecycle ? since : now;
+        return new NodeStatus(name, address, datacenter, rack, stillMember, newLifecycle, stageStart, Optional.empty(), false, newReason);
     }
 
     /** Returns a copy without the estimated remaining time, which changes with every probe. */
-    NodeStatus withoutNoise() {
-        Optional<ObservedNode.Operation> steady =
-                operation.map(busy -> new ObservedNode.Operation(busy.kind(), busy.progress(), OptionalLong.empty()));
+    NodeStatus withoutEstimate() {
+        Optional<ObservedNode.Operation> stableOperation =
+                operation.map(current -> new ObservedNode.Operation(current.kind(), current.progress(), OptionalLong.empty()));
         return new NodeStatus(
-                name, address, datacenter, rack, member, lifecycle, since, steady, fullyAvailable, reason);
+                name, address, datacenter, rack, member, lifecycle, since, stableOperation, fullyAvailable, reason);
     }
 }

@@ -20,7 +20,7 @@ public class ObservedMembers {
     public List<String> findAddresses(ClusterName cluster) {
         return store.findObservation(cluster).nodes().stream()
                 .filter(node ->
-                        node.lifecycle() == Lifecycle.RUNNING && !node.address().isEmpty())
+                        node.lifecycle() == NodeLifecycle.RUNNING && !node.address().isEmpty())
                 .map(NodeStatus::address)
                 .toList();
     }

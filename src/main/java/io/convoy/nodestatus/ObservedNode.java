@@ -16,7 +16,7 @@ public record ObservedNode(
         String address,
         String datacenter,
         String rack,
-        Lifecycle lifecycle,
+        NodeLifecycle lifecycle,
         Optional<Operation> operation,
         boolean fullyAvailable,
         String reason) {

@@ -6,5 +6,5 @@ public interface StatusListener {
     void tell(ClusterStatus status);
 
     /** Reports that the status cannot be determined at present. */
-    void fail(Throwable why);
+    void fail(Throwable cause);
 }

@@ -15,17 +15,17 @@ import java.util.Set;
 @ApplicationScoped
 class StatusMonitor {
 
-    private final Watched watched;
-    private final ClusterStatuses statuses;
-    private final Looks looks;
+    private final WatchedClusters watchedClusters;
+    private final ClusterStatusEvaluator evaluator;
+    private final StatusProbeRunner probeRunner;
     private final InventoryStore inventory;
     private final NodeStatusConfig config;
 
     StatusMonitor(
-            Watched watched, ClusterStatuses statuses, Looks looks, InventoryStore inventory, NodeStatusConfig config) {
-        this.watched = watched;
-        this.statuses = statuses;
-        this.looks = looks;
+            WatchedClusters watchedClusters, ClusterStatusEvaluator evaluator, StatusProbeRunner probeRunner, InventoryStore inventory, NodeStatusConfig config) {
+        this.watchedClusters = watchedClusters;
+        this.evaluator = evaluator;
+        this.probeRunner = probeRunner;
         this.inventory = inventory;
         this.config = config;
     }
@@ -34,11 +34,11 @@ class StatusMonitor {
             identity = "node-status",
             every = "{convoy.node-status.every:2s}",
             concurrentExecution = ConcurrentExecution.SKIP)
-    void look() {
-        Set<ClusterName> due = new LinkedHashSet<>(watched.clusters());
-        due.addAll(statuses.lastAskedFor());
-        due.stream()
-                .limit(Math.max(0, config.looksAtOnce() - looks.underway()))
-                .forEach(name -> inventory.find(name).ifPresent(looks::begin));
+    void startDueProbes() {
+        Set<ClusterName> dueClusters = new LinkedHashSet<>(watchedClusters.clusters());
+        dueClusters.addAll(evaluator.findRecentlyRequested());
+        dueClusters.stream()
+                .limit(Math.max(0, config.looksAtOnce() - probeRunner.countRunningProbes()))
+                .forEach(name -> inventory.find(name).ifPresent(probeRunner::startProbe));
     }
 }

@@ -36,16 +36,16 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
      * @param version the status version, which is 0 before the first report
      * @param fingerprint the fingerprint of the status that was reported under that version
      */
-    record Stored(long version, Observation observation, String shown, Optional<Instant> askedAt) {}
+    record StoredStatus(long version, ClusterObservation observation, String fingerprint, Optional<Instant> requestedAt) {}
 
-    Stored of(ClusterName cluster) {
+    StoredStatus findOrCreate(ClusterName cluster) {
         return find("cluster", cluster.value())
                 .firstResultOptional()
-                .map(this::stored)
-                .orElseGet(() -> inserted(cluster));
+                .map(this::toStoredStatus)
+                .orElseGet(() -> insertEmptyRow(cluster));
     }
 
-    Map<ClusterName, Long> versions(Collection<ClusterName> clusters) {
+    Map<ClusterName, Long> findVersions(Collection<ClusterName> clusters) {
         return getEntityManager()
                 .createQuery(VERSIONS, Object[].class)
                 .setParameter(1, clusters.stream().map(ClusterName::value).toList())
@@ -54,61 +54,61 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
     }
 
     /** Returns the last observation. Unlike {@link #findOrCreate}, this never inserts a row. */
-    Observation findObservation(ClusterName cluster) {
+    ClusterObservation findObservation(ClusterName cluster) {
         return find("cluster", cluster.value())
                 .firstResultOptional()
-                .map(row -> stored(row).observation())
-                .orElse(Observation.NONE);
+                .map(row -> toStoredStatus(row).observation())
+                .orElse(ClusterObservation.NONE);
     }
 
-    private Stored inserted(ClusterName cluster) {
+    private StoredStatus insertEmptyRow(ClusterName cluster) {
         getEntityManager()
                 .createNativeQuery(INSERT)
                 .setParameter("cluster", cluster.value())
-                .setParameter("observation", text(Observation.NONE))
+                .setParameter("observation", toJson(ClusterObservation.NONE))
                 .executeUpdate();
-        return new Stored(0, Observation.NONE, "", Optional.empty());
+        return new StoredStatus(0, ClusterObservation.NONE, "", Optional.empty());
     }
 
-    private Stored stored(StatusRow row) {
+    private StoredStatus toStoredStatus(StatusRow row) {
         // Updates bypass Hibernate's session, so an attached row would become stale.
         getEntityManager().detach(row);
-        return new Stored(row.version, observation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
+        return new StoredStatus(row.version, parseObservation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
     }
 
     /** Stores an observation unless a later one is already stored. */
-    void write(ClusterName cluster, Observation observation) {
+    void saveObservation(ClusterName cluster, ClusterObservation observation) {
         Instant asOf = observation.asOf().orElseThrow();
         update(
                 "asOf = ?1, observation = ?2 where cluster = ?3 and (asOf is null or asOf < ?1)",
                 asOf,
-                text(observation),
+                toJson(observation),
                 cluster.value());
     }
 
     /** Increments the version, and returns false if another writer has changed it since it was read. */
-    boolean moveVersion(ClusterName cluster, long from, String shown) {
+    boolean tryIncrementVersion(ClusterName cluster, long expectedVersion, String fingerprint) {
         return update(
                         "version = ?1, shown = ?2 where cluster = ?3 and version = ?4",
-                        from + 1,
-                        shown,
+                        expectedVersion + 1,
+                        fingerprint,
                         cluster.value(),
-                        from)
+                        expectedVersion)
                 == 1;
     }
 
-    void asked(ClusterName cluster, Instant now) {
+    void recordRequest(ClusterName cluster, Instant now) {
         update("askedAt = ?1 where cluster = ?2", now, cluster.value());
     }
 
     /** Returns the clusters whose status was requested after the given time, least recently probed first. */
-    List<ClusterName> askedSince(Instant then) {
-        return list("askedAt > ?1 order by asOf nulls first", then).stream()
+    List<ClusterName> findRequestedSince(Instant earliest) {
+        return list("askedAt > ?1 order by asOf nulls first", earliest).stream()
                 .map(row -> new ClusterName(row.cluster))
                 .toList();
     }
 
-    private String text(Observation observation) {
+    private String toJson(ClusterObservation observation) {
         try {
             return json.writeValueAsString(observation);
         } catch (JsonProcessingException e) {
@@ -116,12 +116,12 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
         }
     }
 
-    private Observation observation(String text) {
+    private ClusterObservation parseObservation(String text) {
         try {
-            return json.readValue(text, Observation.class);
+            return json.readValue(text, ClusterObservation.class);
         } catch (JsonProcessingException e) {
             // Another version of Convoy wrote this row. The next probe replaces it.
-            return Observation.NONE;
+            return ClusterObservation.NONE;
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<NodeStatus> nodes) {
 
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED_NODES = 3;
 
     /**
      * Assesses an observation at the given time.
@@ -22,18 +22,18 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
      * @param freeze the permission according to the schema freeze
      * @param timeToLive how long the observation is valid, which is also the retry delay for refused clients
      */
-    static Verdict of(Observation observation, SchemaPermission freeze, Instant now, Duration timeToLive) {
-        Optional<String> unknown = unknown(observation, now, timeToLive);
+    static Verdict of(ClusterObservation observation, SchemaPermission freeze, Instant now, Duration timeToLive) {
+        Optional<String> unknownReason = findReasonUnknown(observation, now, timeToLive);
         List<NodeStatus> nodes =
-                unknown.map(why -> unavailable(observation.nodes(), why)).orElse(observation.nodes());
-        Optional<String> unavailable = unknown.or(() -> missing(nodes));
-        SchemaPermission nodesSay = unavailable
-                .map(why -> SchemaPermission.refused(why, timeToLive))
+                unknownReason.map(reason -> markAllUnavailable(observation.nodes(), reason)).orElse(observation.nodes());
+        Optional<String> unavailableReason = unknownReason.or(() -> describeUnavailableMembers(nodes));
+        SchemaPermission permissionByNodes = unavailableReason
+                .map(reason -> SchemaPermission.refused(reason, timeToLive))
                 .orElse(SchemaPermission.ALLOWED);
-        return new Verdict(unavailable.isEmpty(), freeze.allowed() ? nodesSay : freeze, nodes);
+        return new Verdict(unavailableReason.isEmpty(), freeze.allowed() ? permissionByNodes : freeze, nodes);
     }
 
-    private static Optional<String> unknown(Observation observation, Instant now, Duration timeToLive) {
+    private static Optional<String> findReasonUnknown(ClusterObservation observation, Instant now, Duration timeToLive) {
         if (observation.asOf().isEmpty()) {
             return Optional.of("Convoy has not checked the cluster yet");
         }
@@ -41,36 +41,36 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
             return Optional.of("The cluster was last checked "
                     + observation.asOf().get() + ", more than " + timeToLive.toSeconds() + " s ago");
         }
-        return observation.failure().map(why -> "Convoy could not check the cluster: " + why);
+        return observation.failure().map(reason -> "Convoy could not check the cluster: " + reason);
     }
 
-    private static List<NodeStatus> unavailable(List<NodeStatus> nodes, String why) {
-        return nodes.stream().map(node -> node.unavailable(why)).toList();
+    private static List<NodeStatus> markAllUnavailable(List<NodeStatus> nodes, String reason) {
+        return nodes.stream().map(node -> node.markUnavailable(reason)).toList();
     }
 
-    private static Optional<String> missing(List<NodeStatus> nodes) {
-        List<NodeStatus> counted = nodes.stream().filter(NodeStatus::member).toList();
-        if (counted.isEmpty()) {
+    private static Optional<String> describeUnavailableMembers(List<NodeStatus> nodes) {
+        List<NodeStatus> members = nodes.stream().filter(NodeStatus::member).toList();
+        if (members.isEmpty()) {
             return Optional.of("The cluster has no nodes");
         }
-        List<NodeStatus> missing =
-                counted.stream().filter(node -> !node.fullyAvailable()).toList();
-        return missing.isEmpty() ? Optional.empty() : Optional.of(describe(missing, counted.size()));
+        List<NodeStatus> unavailableNodes =
+                members.stream().filter(node -> !node.fullyAvailable()).toList();
+        return unavailableNodes.isEmpty() ? Optional.empty() : Optional.of(formatUnavailableNodes(unavailableNodes, members.size()));
     }
 
-    private static String describe(List<NodeStatus> missing, int counted) {
-        String named = missing.stream()
-                .limit(MOST_NAMED)
+    private static String formatUnavailableNodes(List<NodeStatus> unavailableNodes, int memberCount) {
+        String nodeList = unavailableNodes.stream()
+                .limit(MAX_NAMED_NODES)
                 .map(node -> node.name() + " (" + node.lifecycle() + ": " + node.reason() + ")")
                 .collect(Collectors.joining(", "));
-        String more = missing.size() > MOST_NAMED ? " and " + (missing.size() - MOST_NAMED) + " more" : "";
-        return missing.size() + " of " + counted + " nodes are not fully available: " + named + more;
+        String suffix = unavailableNodes.size() > MAX_NAMED_NODES ? " and " + (unavailableNodes.size() - MAX_NAMED_NODES) + " more" : "";
+        return unavailableNodes.size() + " of " + memberCount + " nodes are not fully available: " + nodeList + suffix;
     }
 
     /** Returns a digest that is equal for assessments that clients cannot distinguish, ignoring estimated times. */
     String fingerprint() {
-        List<NodeStatus> steady = nodes.stream().map(NodeStatus::withoutNoise).toList();
-        return Digest.of(new Verdict(fullyAvailable, schemaChanges, steady).toString())
+        List<NodeStatus> stableNodes = nodes.stream().map(NodeStatus::withoutEstimate).toList();
+        return Digest.of(new Verdict(fullyAvailable, schemaChanges, stableNodes).toString())
                 .value();
     }
 }

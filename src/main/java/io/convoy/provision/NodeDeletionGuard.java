@@ -1,7 +1,7 @@
 package io.convoy.provision;
 
 import io.convoy.execution.run.Difference;
-import io.convoy.execution.run.ForeignChanges;
+import io.convoy.execution.run.DriftChecker;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
@@ -23,9 +23,9 @@ public class NodeDeletionGuard {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final List<NodeMembershipCheck> membershipChecks;
-    private final ForeignChanges changes;
+    private final DriftChecker changes;
 
-    public NodeDeletionGuard(@All List<NodeMembershipCheck> membershipChecks, ForeignChanges changes) {
+    public NodeDeletionGuard(@All List<NodeMembershipCheck> membershipChecks, DriftChecker changes) {
         this.membershipChecks = membershipChecks;
         this.changes = changes;
     }
@@ -50,9 +50,9 @@ public class NodeDeletionGuard {
     }
 
     private Optional<Outcome> checkDrift(StepContext context) {
-        List<Difference> differences = changes.unaccepted(context.run());
+        List<Difference> differences = changes.findUnacceptedDrift(context.run());
         return differences.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Outcome.Blocked("No node was deleted. " + Difference.words(differences), RECHECK_INTERVAL));
+                : Optional.of(new Outcome.Blocked("No node was deleted. " + Difference.describeDrift(differences), RECHECK_INTERVAL));
     }
 }

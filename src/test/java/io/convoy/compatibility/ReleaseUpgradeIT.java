@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
 import java.io.IOException;
@@ -161,15 +161,15 @@ class ReleaseUpgradeIT {
     }
 
     private static List<String> findLosses(String path, String stored, @Nullable Class<?> type) {
-        JsonMemory memory = new JsonMemory(Optional.of(stored));
+        JsonStepMemory memory = new JsonStepMemory(Optional.of(stored));
         if (type == null) {
             return List.of("removed: " + path);
         }
-        if (memory.as(type.asSubclass(Record.class)).isEmpty()) {
+        if (memory.deserialize(type.asSubclass(Record.class)).isEmpty()) {
             return List.of("unreadable: " + path + ": " + stored);
         }
         return AnswerComparison.findDifferences(
-                path, Release.parse(stored), Release.parse(memory.after().orElseThrow()));
+                path, Release.parse(stored), Release.parse(memory.currentJson().orElseThrow()));
     }
 
     @Order(4)

@@ -39,7 +39,7 @@ public class FakeProbe implements StatusProbe {
                         "10.0.1.1",
                         "dc_new",
                         "rack1",
-                        Lifecycle.REBUILDING,
+                        NodeLifecycle.REBUILDING,
                         Optional.of(rebuild),
                         false,
                         "it receives a stream"));
@@ -77,7 +77,7 @@ public class FakeProbe implements StatusProbe {
         for (int number = 1; number <= 3; number++) {
             String address = "10.0.0." + number;
             nodes.add(new ObservedNode(
-                    address, address, "dc_old", "rack" + number, Lifecycle.RUNNING, Optional.empty(), true, ""));
+                    address, address, "dc_old", "rack" + number, NodeLifecycle.RUNNING, Optional.empty(), true, ""));
         }
         Optional.ofNullable(busy.get(cluster.name())).ifPresent(nodes::add);
         return nodes;

@@ -20,19 +20,19 @@ class NodeListTest {
     void nodesOfTheTargetArePlannedUntilTheClusterTellsOfThem() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeList(cluster, List.of(), before, LATER)
-                .after(List.of(
+        List<NodeStatus> after = new NodeStatusMerger(cluster, List.of(), before, LATER)
+                .mergeObservation(List.of(
                         seen("10.0.0.1"),
                         seen("10.0.0.2"),
                         seen("10.0.0.3"),
-                        observed("10.0.1.1", "dc_new", Lifecycle.JOINING)));
+                        observed("10.0.1.1", "dc_new", NodeLifecycle.JOINING)));
 
         assertThat(before)
                 .extracting(NodeStatus::lifecycle)
-                .filteredOn(Lifecycle.PLANNED::equals)
+                .filteredOn(NodeLifecycle.PLANNED::equals)
                 .hasSize(3);
         assertThat(after).hasSize(6);
-        assertThat(of(after, "orders-dc_new-1").lifecycle()).isEqualTo(Lifecycle.JOINING);
+        assertThat(of(after, "orders-dc_new-1").lifecycle()).isEqualTo(NodeLifecycle.JOINING);
         assertThat(of(after, "orders-dc_new-1").since()).isEqualTo(LATER);
         assertThat(of(after, "orders-dc_old-1").since()).isEqualTo(FIRST);
         assertThat(of(after, "orders-dc_new-2").since()).isEqualTo(FIRST);
@@ -42,9 +42,9 @@ class NodeListTest {
     void aMemberThatIsNoLongerToldOfHasBeenDeletedAndDoesNotCount() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeList(cluster, List.of(), before, LATER).after(ring("10.0.0.1", "10.0.0.2"));
+        List<NodeStatus> after = new NodeStatusMerger(cluster, List.of(), before, LATER).mergeObservation(ring("10.0.0.1", "10.0.0.2"));
 
-        assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(Lifecycle.DELETED);
+        assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(NodeLifecycle.DELETED);
         assertThat(of(after, "orders-dc_old-3").member()).isFalse();
         assertThat(after).hasSize(6);
     }
@@ -53,7 +53,7 @@ class NodeListTest {
     void aNodeOfTheInventoryThatWasNeverSeenIsStopped() {
         List<NodeStatus> nodes = first(ring("10.0.0.1", "10.0.0.2"));
 
-        assertThat(of(nodes, "orders-dc_old-3").lifecycle()).isEqualTo(Lifecycle.STOPPED);
+        assertThat(of(nodes, "orders-dc_old-3").lifecycle()).isEqualTo(NodeLifecycle.STOPPED);
         assertThat(of(nodes, "orders-dc_old-3").member()).isFalse();
     }
 
@@ -61,15 +61,15 @@ class NodeListTest {
     void whenTheClusterDoesNotAnswerItsNodesAreUnreachableAndThePlannedOnesStayPlanned() {
         List<NodeStatus> before = first(ring("10.0.0.1", "10.0.0.2", "10.0.0.3"));
 
-        List<NodeStatus> after = new NodeList(cluster, List.of(), before, LATER).afterFailure("connection refused");
+        List<NodeStatus> after = new NodeStatusMerger(cluster, List.of(), before, LATER).mergeFailure("connection refused");
 
-        assertThat(of(after, "orders-dc_old-1").lifecycle()).isEqualTo(Lifecycle.UNREACHABLE);
-        assertThat(of(after, "orders-dc_new-1").lifecycle()).isEqualTo(Lifecycle.PLANNED);
+        assertThat(of(after, "orders-dc_old-1").lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
+        assertThat(of(after, "orders-dc_new-1").lifecycle()).isEqualTo(NodeLifecycle.PLANNED);
         assertThat(after).hasSize(6).noneMatch(NodeStatus::fullyAvailable);
     }
 
     private List<NodeStatus> first(List<ObservedNode> ring) {
-        return new NodeList(cluster, List.of(), List.of(), FIRST).after(ring);
+        return new NodeStatusMerger(cluster, List.of(), List.of(), FIRST).mergeObservation(ring);
     }
 
     private static NodeStatus of(List<NodeStatus> nodes, String name) {
@@ -84,12 +84,12 @@ class NodeListTest {
     }
 
     private static ObservedNode seen(String address) {
-        return observed(address, "dc_old", Lifecycle.RUNNING);
+        return observed(address, "dc_old", NodeLifecycle.RUNNING);
     }
 
-    private static ObservedNode observed(String address, String datacenter, Lifecycle lifecycle) {
+    private static ObservedNode observed(String address, String datacenter, NodeLifecycle lifecycle) {
         String rack = "rack" + address.charAt(address.length() - 1);
         return new ObservedNode(
-                address, address, datacenter, rack, lifecycle, Optional.empty(), lifecycle == Lifecycle.RUNNING, "");
+                address, address, datacenter, rack, lifecycle, Optional.empty(), lifecycle == NodeLifecycle.RUNNING, "");
     }
 }

@@ -14,35 +14,35 @@ class ShownStatusTest {
 
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private final ShownStatus shown = new ShownStatus();
+    private final StatusCacheEntry shown = new StatusCacheEntry();
 
     @Test
     void whoWaitsIsToldOfTheNextVersionAndOfNoOther() {
-        shown.show(version(7), System.nanoTime());
-        CompletableFuture<ClusterStatus> answer = shown.next(7, LONG).subscribeAsCompletionStage();
+        shown.publish(version(7), System.nanoTime());
+        CompletableFuture<ClusterStatus> answer = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
 
-        shown.show(version(7), System.nanoTime());
+        shown.publish(version(7), System.nanoTime());
         assertThat(answer).isNotDone();
-        shown.show(version(8), System.nanoTime());
+        shown.publish(version(8), System.nanoTime());
 
         assertThat(answer).isCompletedWithValue(version(8));
-        assertThat(shown.isAwaited()).isFalse();
+        assertThat(shown.hasWaiters()).isFalse();
     }
 
     @Test
     void whoKnowsAnOlderVersionThanTheLastOneIsAnsweredAtOnce() {
-        shown.show(version(8), System.nanoTime());
+        shown.publish(version(8), System.nanoTime());
 
-        assertThat(shown.next(7, LONG).subscribeAsCompletionStage()).isCompletedWithValue(version(8));
+        assertThat(shown.awaitChange(7, LONG).subscribeAsCompletionStage()).isCompletedWithValue(version(8));
     }
 
     @Test
     void whoHasWaitedLongEnoughIsToldWhatThereIs() {
-        shown.show(version(7), System.nanoTime());
-        CompletableFuture<ClusterStatus> patient = shown.next(7, LONG).subscribeAsCompletionStage();
-        CompletableFuture<ClusterStatus> hasty = shown.next(7, Duration.ZERO).subscribeAsCompletionStage();
+        shown.publish(version(7), System.nanoTime());
+        CompletableFuture<ClusterStatus> patient = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> hasty = shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
 
-        shown.answerLate();
+        shown.completeExpiredWaiters();
 
         assertThat(hasty).isCompletedWithValue(version(7));
         assertThat(patient).isNotDone();
@@ -50,57 +50,57 @@ class ShownStatusTest {
 
     @Test
     void whoGoesAwayIsNotKept() {
-        shown.next(7, LONG).subscribeAsCompletionStage().cancel(true);
+        shown.awaitChange(7, LONG).subscribeAsCompletionStage().cancel(true);
 
-        assertThat(shown.isAwaited()).isFalse();
+        assertThat(shown.hasWaiters()).isFalse();
     }
 
     @Test
     void whatIsAboutToBeDifferentIsNotToldFromMemoryUntilTheDatabaseHasBeenAskedAgain() {
         long before = System.nanoTime();
-        shown.show(version(7), before);
-        assertThat(shown.current()).contains(version(7));
+        shown.publish(version(7), before);
+        assertThat(shown.findIfValid()).contains(version(7));
 
-        shown.doubt();
-        shown.confirm(before);
-        assertThat(shown.current()).isEmpty();
+        shown.invalidate();
+        shown.confirmUnchangedAt(before);
+        assertThat(shown.findIfValid()).isEmpty();
 
-        shown.confirm(System.nanoTime());
-        assertThat(shown.current()).contains(version(7));
+        shown.confirmUnchangedAt(System.nanoTime());
+        assertThat(shown.findIfValid()).contains(version(7));
     }
 
     @Test
     void anOlderAnswerThatComesLateReplacesNoNewerOne() {
         long before = System.nanoTime();
-        shown.show(version(8), System.nanoTime());
-        shown.show(version(7), before);
+        shown.publish(version(8), System.nanoTime());
+        shown.publish(version(7), before);
 
-        assertThat(shown.current()).contains(version(8));
+        assertThat(shown.findIfValid()).contains(version(8));
     }
 
     @Test
     void aRestoredDatabaseIsBelievedAlthoughItsVersionIsLower() {
-        shown.show(version(8), System.nanoTime());
-        shown.show(version(7), System.nanoTime() + 1);
+        shown.publish(version(8), System.nanoTime());
+        shown.publish(version(7), System.nanoTime() + 1);
 
-        assertThat(shown.current()).contains(version(7));
+        assertThat(shown.findIfValid()).contains(version(7));
     }
 
     @Test
     void whatConvoyReadsAgainByItselfDoesNotKeepAClusterWatched() {
-        shown.ask();
-        shown.show(version(7), System.nanoTime());
+        shown.recordRequest();
+        shown.publish(version(7), System.nanoTime());
 
-        assertThat(shown.isForgotten(Duration.ZERO)).isTrue();
-        assertThat(shown.isForgotten(LONG)).isFalse();
+        assertThat(shown.isIdleFor(Duration.ZERO)).isTrue();
+        assertThat(shown.isIdleFor(LONG)).isFalse();
     }
 
     @Test
     void whoeverHasWaitedLongEnoughIsToldOfTheTroubleOfTheDatabase() {
-        CompletableFuture<ClusterStatus> patient = shown.next(7, LONG).subscribeAsCompletionStage();
-        CompletableFuture<ClusterStatus> hasty = shown.next(7, Duration.ZERO).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> patient = shown.awaitChange(7, LONG).subscribeAsCompletionStage();
+        CompletableFuture<ClusterStatus> hasty = shown.awaitChange(7, Duration.ZERO).subscribeAsCompletionStage();
 
-        shown.failLate(new IllegalStateException("The database is away"));
+        shown.failExpiredWaiters(new IllegalStateException("The database is away"));
 
         assertThat(hasty).isCompletedExceptionally();
         assertThat(patient).isNotDone();
@@ -108,19 +108,19 @@ class ShownStatusTest {
 
     @Test
     void aYesThatNobodyHasCheckedLatelyIsReadAgainBeforeItIsToldToThoseWhoWaited() {
-        shown.show(version(7), System.nanoTime());
+        shown.publish(version(7), System.nanoTime());
 
-        assertThat(shown.isOutdated(status -> false)).isTrue();
-        assertThat(shown.isOutdated(status -> true)).isFalse();
+        assertThat(shown.hasStaleAvailability(status -> false)).isTrue();
+        assertThat(shown.hasStaleAvailability(status -> true)).isFalse();
     }
 
     @Test
     void afterAChangeOfTheInventoryTheClusterHasToBeLookedUpAgain() {
-        shown.show(version(7), System.nanoTime());
-        shown.forget();
+        shown.publish(version(7), System.nanoTime());
+        shown.clearUnlessAwaited();
 
-        assertThat(shown.current()).isEmpty();
-        assertThat(shown.isOfUse()).isFalse();
+        assertThat(shown.findIfValid()).isEmpty();
+        assertThat(shown.needsRefreshing()).isFalse();
     }
 
     private static ClusterStatus version(long number) {

@@ -16,11 +16,11 @@ class VerdictTest {
     private static final Instant SEEN = Instant.parse("2026-03-01T10:00:00Z");
     private static final Duration TTL = Duration.ofSeconds(15);
 
-    private final NodeStatus running = node("a", Lifecycle.RUNNING, true, "");
+    private final NodeStatus running = node("a", NodeLifecycle.RUNNING, true, "");
 
     @Test
     void aClusterSeenLatelyWithAllItsNodesAvailableAllowsSchemaChanges() {
-        Verdict verdict = judge(Observation.of(SEEN, List.of(running, planned())), SEEN.plus(TTL));
+        Verdict verdict = judge(ClusterObservation.of(SEEN, List.of(running, planned())), SEEN.plus(TTL));
 
         assertThat(verdict.fullyAvailable()).isTrue();
         assertThat(verdict.schemaChanges()).isEqualTo(SchemaPermission.ALLOWED);
@@ -28,9 +28,9 @@ class VerdictTest {
 
     @Test
     void oneRebuildingNodeIsEnoughToForbidThem() {
-        NodeStatus rebuilding = node("b", Lifecycle.REBUILDING, false, "receives 3 streams");
+        NodeStatus rebuilding = node("b", NodeLifecycle.REBUILDING, false, "receives 3 streams");
 
-        Verdict verdict = judge(Observation.of(SEEN, List.of(running, rebuilding)), SEEN);
+        Verdict verdict = judge(ClusterObservation.of(SEEN, List.of(running, rebuilding)), SEEN);
 
         assertThat(verdict.fullyAvailable()).isFalse();
         assertThat(verdict.schemaChanges().allowed()).isFalse();
@@ -42,7 +42,7 @@ class VerdictTest {
     @Test
     void staleReadsAsNotAllowedForTheClusterAndEveryNode() {
         Verdict verdict =
-                judge(Observation.of(SEEN, List.of(running)), SEEN.plus(TTL).plusMillis(1));
+                judge(ClusterObservation.of(SEEN, List.of(running)), SEEN.plus(TTL).plusMillis(1));
 
         assertThat(verdict.fullyAvailable()).isFalse();
         assertThat(verdict.schemaChanges().reason())
@@ -52,13 +52,13 @@ class VerdictTest {
 
     @Test
     void neverSeenUnreachableAndEmptyReadAsNotAllowed() {
-        assertThat(judge(Observation.NONE, SEEN).schemaChanges().reason())
+        assertThat(judge(ClusterObservation.NONE, SEEN).schemaChanges().reason())
                 .isEqualTo("Convoy has not checked the cluster yet");
-        assertThat(judge(Observation.failed(SEEN, "connection refused", List.of(running)), SEEN)
+        assertThat(judge(ClusterObservation.ofFailure(SEEN, "connection refused", List.of(running)), SEEN)
                         .schemaChanges()
                         .reason())
                 .isEqualTo("Convoy could not check the cluster: connection refused");
-        assertThat(judge(Observation.of(SEEN, List.of(planned())), SEEN)
+        assertThat(judge(ClusterObservation.of(SEEN, List.of(planned())), SEEN)
                         .schemaChanges()
                         .allowed())
                 .isFalse();
@@ -68,7 +68,7 @@ class VerdictTest {
     void aFreezeForbidsThemWhateverTheNodesDo() {
         SchemaPermission frozen = SchemaPermission.refused("frozen for a rebuild", Duration.ofSeconds(30));
 
-        Verdict verdict = Verdict.of(Observation.of(SEEN, List.of(running)), frozen, SEEN, TTL);
+        Verdict verdict = Verdict.of(ClusterObservation.of(SEEN, List.of(running)), frozen, SEEN, TTL);
 
         assertThat(verdict.fullyAvailable()).isTrue();
         assertThat(verdict.schemaChanges()).isEqualTo(frozen);
@@ -85,26 +85,26 @@ class VerdictTest {
                 "10.0.0.2",
                 "dc",
                 "r",
-                Lifecycle.REBUILDING,
+                NodeLifecycle.REBUILDING,
                 Optional.of(new ObservedNode.Operation("rebuild", OptionalDouble.of(progress), OptionalLong.of(eta))),
                 false,
                 "rebuilding");
-        return judge(Observation.of(SEEN, List.of(NodeStatus.seen(busy, "b", SEEN))), SEEN)
+        return judge(ClusterObservation.of(SEEN, List.of(NodeStatus.fromObservation(busy, "b", SEEN))), SEEN)
                 .fingerprint();
     }
 
-    private static Verdict judge(Observation observation, Instant now) {
+    private static Verdict judge(ClusterObservation observation, Instant now) {
         return Verdict.of(observation, SchemaPermission.ALLOWED, now, TTL);
     }
 
-    private static NodeStatus node(String name, Lifecycle lifecycle, boolean available, String reason) {
+    private static NodeStatus node(String name, NodeLifecycle lifecycle, boolean available, String reason) {
         ObservedNode node =
                 new ObservedNode(name, "10.0.0.1", "dc", "r", lifecycle, Optional.empty(), available, reason);
-        return NodeStatus.seen(node, name, SEEN);
+        return NodeStatus.fromObservation(node, name, SEEN);
     }
 
     private static NodeStatus planned() {
         return new NodeStatus(
-                "p", "", "dc_new", "r", false, Lifecycle.PLANNED, SEEN, Optional.empty(), false, "it is planned");
+                "p", "", "dc_new", "r", false, NodeLifecycle.PLANNED, SEEN, Optional.empty(), false, "it is planned");
     }
 }

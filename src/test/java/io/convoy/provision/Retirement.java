@@ -1,6 +1,6 @@
 package io.convoy.provision;
 
-import io.convoy.execution.run.ForeignChanges;
+import io.convoy.execution.run.DriftChecker;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import java.time.Duration;
@@ -14,7 +14,7 @@ public final class Retirement {
     private Retirement() {}
 
     public static StatelessHandler<RetireNodes> of(
-            Provisioner provisioner, NodeMembershipCheck membership, ForeignChanges changes) {
+            Provisioner provisioner, NodeMembershipCheck membership, DriftChecker changes) {
         return new RetireNodesHandler(
                 new ProvisionerSelector(() -> provisioner), new AtOnce(), new NodeDeletionGuard(List.of(membership), changes));
     }

@@ -12,7 +12,7 @@ import io.convoy.audit.AuditEntry;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.ClusterName;
 import io.convoy.database.DatabaseFailure;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.triggers.RunTriggers;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.program.decide.HoldScope;
@@ -45,7 +45,7 @@ class HoldRaceTest {
 
     private final Holds holds;
     private final Waves waves;
-    private final Runs runs;
+    private final RunService runs;
     private final RunTriggers triggers;
     private final AuditLog audit;
     private final PretendedFleet fleet;
@@ -61,7 +61,7 @@ class HoldRaceTest {
     HoldRaceTest(
             Holds holds,
             Waves waves,
-            Runs runs,
+            RunService runs,
             RunTriggers triggers,
             AuditLog audit,
             PretendedFleet fleet,
@@ -135,7 +135,7 @@ class HoldRaceTest {
     }
 
     private void claim() {
-        runs.active()
+        runs.listActive()
                 .forEach(run -> inTransaction(() -> {
                     triggers.wakeUp(run.id());
                     return run;

@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.run.StaleEpoch;
+import io.convoy.execution.run.StaleEpochException;
 import io.convoy.execution.store.RunStore;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.store.InventoryImporter;
@@ -44,11 +44,11 @@ public class PretendedFleet {
     private final List<ClusterName> all = new ArrayList<>();
     private final InventoryImporter imports;
     private final PlanService plans;
-    private final Runs runs;
+    private final RunService runs;
     private final RunStore store;
     private final Clock clock;
 
-    PretendedFleet(InventoryImporter imports, PlanService plans, Runs runs, RunStore store, Clock clock) {
+    PretendedFleet(InventoryImporter imports, PlanService plans, RunService runs, RunStore store, Clock clock) {
         this.imports = imports;
         this.plans = plans;
         this.runs = runs;
@@ -96,15 +96,15 @@ public class PretendedFleet {
     }
 
     public Optional<RunState> state(ClusterName cluster) {
-        return runs.latest(cluster).map(Run::state);
+        return runs.findLatest(cluster).map(Run::state);
     }
 
     /** Ends all active runs of these clusters, as if they had been rolled back. */
     public void end() {
-        await().atMost(Duration.ofMinutes(1)).ignoreException(StaleEpoch.class).until(() -> {
+        await().atMost(Duration.ofMinutes(1)).ignoreException(StaleEpochException.class).until(() -> {
             inTransaction(() -> {
                 all.stream()
-                        .flatMap(cluster -> store.activeRun(cluster).stream())
+                        .flatMap(cluster -> store.findActiveRun(cluster).stream())
                         .forEach(this::end);
                 return true;
             });
@@ -113,7 +113,7 @@ public class PretendedFleet {
     }
 
     private void end(Run run) {
-        store.write(run, new RunState.RolledBack(), clock.instant());
+        store.writeState(run, new RunState.RolledBack(), clock.instant());
     }
 
     public static <T> T inTransaction(Callable<T> work) {

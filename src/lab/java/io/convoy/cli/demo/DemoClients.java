@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.base.ClusterName;
 import io.convoy.cli.client.ApiRefusal;
 import io.convoy.cli.client.ConvoyClient;
-import io.convoy.hooks.delivery.Delivery.Verdict;
+import io.convoy.hooks.delivery.Delivery.DeliveryVerdict;
 import io.convoy.lab.cassandraclients.CassandraWitness;
 import io.convoy.lab.cassandraclients.ClientRoute;
 import io.convoy.lab.cassandraclients.DropPermission;

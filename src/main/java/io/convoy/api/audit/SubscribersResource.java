@@ -35,7 +35,7 @@ class SubscribersResource {
     @Operation(summary = "Subscribers to events, and what they have not received yet")
     public Page<SubscriberReport> list(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).of(subscribers.reports(), SubscriberReport::receiver);
+        return Paging.of(limit, after).of(subscribers.listReports(), SubscriberReport::receiver);
     }
 
     /**
@@ -59,6 +59,6 @@ class SubscribersResource {
         if (order.after() != null && order.after() < 0) {
             throw Refusal.invalidAt("/after", "after is the number of an audit entry, or 0 for all of them");
         }
-        return subscribers.redeliver(order.receiver(), Optional.ofNullable(order.after()), caller.actor());
+        return subscribers.redeliverEvents(order.receiver(), Optional.ofNullable(order.after()), caller.actor());
     }
 }

@@ -3,7 +3,7 @@ package io.convoy.api.http;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.FleetLocation;
@@ -25,9 +25,9 @@ class NamedPlaces {
     private static final String CLUSTER = "cluster:";
 
     private final ClusterPlaces clusters;
-    private final Runs runs;
+    private final RunService runs;
 
-    NamedPlaces(ClusterPlaces clusters, Runs runs) {
+    NamedPlaces(ClusterPlaces clusters, RunService runs) {
         this.clusters = clusters;
         this.runs = runs;
     }

@@ -1,7 +1,7 @@
 package io.convoy.api.inventory;
 
 import io.convoy.api.http.CallerRights;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.wave.people.Programs;
@@ -14,7 +14,7 @@ public class FleetList {
 
     private final InventoryStore inventory;
     private final Programs programs;
-    private final Runs runs;
+    private final RunService runs;
     private final CallerRights rights;
 
     private volatile Read read = new Read(-1, List.of());
@@ -25,7 +25,7 @@ public class FleetList {
      */
     private record Read(long version, List<Cluster> clusters) {}
 
-    FleetList(InventoryStore inventory, Programs programs, Runs runs, CallerRights rights) {
+    FleetList(InventoryStore inventory, Programs programs, RunService runs, CallerRights rights) {
         this.inventory = inventory;
         this.programs = programs;
         this.runs = runs;
@@ -61,10 +61,10 @@ public class FleetList {
         return ClusterSummary.of(
                 cluster,
                 new ClusterProgress(
-                        programs.members(), runs.latest(cluster.name()).stream().toList()));
+                        programs.members(), runs.findLatest(cluster.name()).stream().toList()));
     }
 
     ClusterProgress progress() {
-        return new ClusterProgress(programs.members(), runs.latest().values());
+        return new ClusterProgress(programs.members(), runs.latestByCluster().values());
     }
 }

@@ -53,7 +53,7 @@ class ConvoyMetrics implements MeterBinder {
     private Reading read() {
         return new Reading(
                 runs.now(),
-                subscribers.reports(),
+                subscribers.listReports(),
                 holds.count(),
                 progress.limits().stream().filter(LimitUse::isReached).count(),
                 setAside.listUnreadableRows().size());

@@ -4,9 +4,9 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
-import io.convoy.execution.watch.ToldChanges;
+import io.convoy.execution.watch.ReportedDrift;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -19,10 +19,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class ChangesResource {
 
-    private final Runs runs;
-    private final ToldChanges changes;
+    private final RunService runs;
+    private final ReportedDrift changes;
 
-    ChangesResource(Runs runs, ToldChanges changes) {
+    ChangesResource(RunService runs, ReportedDrift changes) {
         this.runs = runs;
         this.changes = changes;
     }
@@ -30,8 +30,8 @@ class ChangesResource {
     @GET
     @Needs(Permission.FLEET_READ)
     @Operation(summary = "What was changed about the cluster outside the run, and whether an operator has accepted it")
-    public Page<ToldChanges.ToldChange> list(@PathParam("id") String id) {
+    public Page<ReportedDrift.ToldChange> list(@PathParam("id") String id) {
         Run run = runs.find(RunId.parse(id)).orElseThrow(() -> Refusal.notFound("There is no run " + id));
-        return new Page<>(changes.of(run.id()), null);
+        return new Page<>(changes.listByRun(run.id()), null);
     }
 }

@@ -7,7 +7,7 @@ import io.convoy.api.http.Paging;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.hooks.delivery.DeliveryStore;
 import io.convoy.identity.roles.Permission;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class DeliveriesResource {
 
-    private final Runs runs;
+    private final RunService runs;
     private final DeliveryStore deliveries;
     private final CallerRights rights;
 
-    DeliveriesResource(Runs runs, DeliveryStore deliveries, CallerRights rights) {
+    DeliveriesResource(RunService runs, DeliveryStore deliveries, CallerRights rights) {
         this.runs = runs;
         this.deliveries = deliveries;
         this.rights = rights;
@@ -53,7 +53,7 @@ class DeliveriesResource {
         boolean withAnswers = rights.allow(Permission.HOOK_READ, cluster);
         Paging paging = Paging.of(limit, after);
         long seen = paging.after().map(DeliveriesResource::number).orElse(Long.MAX_VALUE);
-        List<DeliveryBody> sent = deliveries.ofRun(run, seen, paging.limit()).stream()
+        List<DeliveryBody> sent = deliveries.listByRun(run, seen, paging.limit()).stream()
                 .map(delivery -> DeliveryBody.of(delivery, withAnswers))
                 .toList();
         boolean full = sent.size() == paging.limit();

@@ -2,7 +2,7 @@ package io.convoy.api.runs;
 
 import io.convoy.base.StepId;
 import io.convoy.hooks.delivery.Delivery;
-import io.convoy.hooks.delivery.Delivery.Verdict;
+import io.convoy.hooks.delivery.Delivery.DeliveryVerdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,21 +33,21 @@ public record DeliveryBody(
         String said) {
 
     static DeliveryBody of(Delivery delivery, boolean withAnswer) {
-        Optional<Delivery.End> end = delivery.end();
+        Optional<Delivery.DeliveryResult> end = delivery.result();
         return new DeliveryBody(
                 delivery.number(),
-                delivery.message(),
+                delivery.messageId(),
                 delivery.type(),
                 delivery.subject(),
                 delivery.step().map(StepId::value),
                 delivery.receiver(),
                 delivery.attempt(),
                 delivery.sentAt(),
-                end.map(Delivery.End::took),
+                end.map(Delivery.DeliveryResult::duration),
                 end.map(known -> known.verdict().name()),
-                end.flatMap(Delivery.End::status),
-                end.filter(known -> withAnswer || known.verdict() == Verdict.FAILED)
-                        .map(Delivery.End::said)
+                end.flatMap(Delivery.DeliveryResult::status),
+                end.filter(known -> withAnswer || known.verdict() == DeliveryVerdict.FAILED)
+                        .map(Delivery.DeliveryResult::responseText)
                         .orElse(""));
     }
 }

@@ -4,9 +4,9 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
-import io.convoy.execution.engine.Runs;
-import io.convoy.execution.latency.Latencies;
-import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.latency.LatencyStore;
+import io.convoy.execution.latency.LatencyStore.LatencySample;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -23,10 +23,10 @@ class LatenciesResource {
 
     private static final int MOST = 1_000;
 
-    private final Runs runs;
-    private final Latencies latencies;
+    private final RunService runs;
+    private final LatencyStore latencies;
 
-    LatenciesResource(Runs runs, Latencies latencies) {
+    LatenciesResource(RunService runs, LatencyStore latencies) {
         this.runs = runs;
         this.latencies = latencies;
     }
@@ -40,7 +40,7 @@ class LatenciesResource {
     public record LatencyBody(
             Instant at, double medianMillis, double p99Millis, double requestsPerSecond, double failuresPerSecond) {
 
-        static LatencyBody of(Sample sample) {
+        static LatencyBody of(LatencySample sample) {
             return new LatencyBody(
                     sample.at(),
                     millis(sample.latency().median()),
@@ -68,6 +68,6 @@ class LatenciesResource {
         if (runs.find(run).isEmpty()) {
             throw Refusal.notFound("There is no run " + run);
         }
-        return new Page<>(latencies.of(run, MOST).stream().map(LatencyBody::of).toList(), null);
+        return new Page<>(latencies.listSamples(run, MOST).stream().map(LatencyBody::of).toList(), null);
     }
 }

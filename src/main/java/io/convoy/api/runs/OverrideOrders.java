@@ -7,7 +7,7 @@ import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.RunAbandonment;
 import io.convoy.execution.engine.RunOverrides;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;
@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class OverrideOrders {
 
-    private final Runs runs;
+    private final RunService runs;
     private final RunOverrides overrides;
     private final RunAbandonment abandonment;
     private final CallerIdentity caller;
     private final FourEyes fourEyes;
 
     OverrideOrders(
-            Runs runs, RunOverrides overrides, RunAbandonment abandonment, CallerIdentity caller, FourEyes fourEyes) {
+            RunService runs, RunOverrides overrides, RunAbandonment abandonment, CallerIdentity caller, FourEyes fourEyes) {
         this.runs = runs;
         this.overrides = overrides;
         this.abandonment = abandonment;
@@ -37,7 +37,7 @@ public class OverrideOrders {
     }
 
     public void override(RunId run, StepId step, @Nullable List<String> lose, @Nullable String reason) {
-        overrides.override(run, step, checkNames(lose, "/lose"), admit(run, reason), caller.actor());
+        overrides.overrideStep(run, step, checkNames(lose, "/lose"), admit(run, reason), caller.actor());
     }
 
     public void waive(RunId run, @Nullable List<String> names, @Nullable String reason) {
@@ -45,7 +45,7 @@ public class OverrideOrders {
         if (checked.isEmpty()) {
             throw Refusal.invalidAt("/names", "Name at least one client, group or table, as the step's objections do");
         }
-        overrides.waive(run, checked, admit(run, reason), caller.actor());
+        overrides.waiveObjections(run, checked, admit(run, reason), caller.actor());
     }
 
     public void abandon(RunId run, @Nullable String reason) {

@@ -6,7 +6,7 @@ import io.convoy.base.Actor;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 
@@ -19,11 +19,11 @@ public class RunOrders {
 
     private static final int LONGEST_REASON = 500;
 
-    private final Runs runs;
+    private final RunService runs;
     private final CallerIdentity caller;
     private final FourEyes fourEyes;
 
-    RunOrders(Runs runs, CallerIdentity caller, FourEyes fourEyes) {
+    RunOrders(RunService runs, CallerIdentity caller, FourEyes fourEyes) {
         this.runs = runs;
         this.caller = caller;
         this.fourEyes = fourEyes;
@@ -55,7 +55,7 @@ public class RunOrders {
 
     public void confirm(RunId run, StepId step, String comment) {
         runs.find(run).ifPresent(known -> fourEyes.beforeAnswer(known, step));
-        runs.confirm(run, step, comment, caller.actor());
+        runs.confirmStep(run, step, comment, caller.actor());
     }
 
     static String checked(String text) {

@@ -8,7 +8,7 @@ import io.convoy.api.inventory.RunStates;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.RunAbandonment;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class RunsResource {
 
-    private final Runs runs;
+    private final RunService runs;
     private final RunOrders orders;
     private final OverrideOrders overrides;
     private final RunAbandonment abandonment;
@@ -36,7 +36,7 @@ class RunsResource {
     private final Clock clock;
 
     RunsResource(
-            Runs runs,
+            RunService runs,
             RunOrders orders,
             OverrideOrders overrides,
             RunAbandonment abandonment,
@@ -62,7 +62,7 @@ class RunsResource {
         String wanted = RunStates.parse(state);
         return Paging.of(limit, after)
                 .of(
-                        runs.all().stream()
+                        runs.listAll().stream()
                                 .filter(run -> rights.see(run.cluster()))
                                 .filter(run ->
                                         cluster == null || run.cluster().value().equals(cluster))
@@ -78,7 +78,7 @@ class RunsResource {
     @Path("/{id}")
     @Operation(summary = "One run with its steps, attempts, progress and evidence")
     public RunDetail get(@PathParam("id") String id) {
-        RunReport report = runs.report(RunId.parse(id));
+        RunReport report = runs.createReport(RunId.parse(id));
         return RunDetail.of(report, abandonment.listLeftovers(report.run()), rights, clock.instant());
     }
 

@@ -14,7 +14,7 @@ import io.convoy.hooks.permits.SchemaPermission;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.nodestatus.NodeStatuses;
+import io.convoy.nodestatus.NodeStatusService;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -40,14 +40,14 @@ import org.jspecify.annotations.Nullable;
 class PermitResource {
 
     private final Clusters clusters;
-    private final NodeStatuses statuses;
+    private final NodeStatusService statuses;
     private final SchemaPermits permits;
     private final CallerIdentity caller;
     private final CallerRights rights;
 
     PermitResource(
             Clusters clusters,
-            NodeStatuses statuses,
+            NodeStatusService statuses,
             SchemaPermits permits,
             CallerIdentity caller,
             CallerRights rights) {
@@ -66,7 +66,7 @@ class PermitResource {
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
         ClusterName cluster = clusters.named(name).cluster().name();
-        List<PermitBody> open = permits.open(cluster).stream()
+        List<PermitBody> open = permits.listOpen(cluster).stream()
                 .filter(this::isManaged)
                 .map(PermitBody::of)
                 .toList();
@@ -90,9 +90,9 @@ class PermitResource {
             @Context UriInfo uri) {
         PermitRequest asked = request == null ? new PermitRequest(null, null) : request;
         Cluster cluster = clusters.named(name).cluster();
-        SchemaPermits.check(asked.timeToLive(), asked.purposeOrEmpty());
+        SchemaPermits.validateRequest(asked.timeToLive(), asked.purposeOrEmpty());
         UUID id = key == null ? UUID.randomUUID() : idOf(key, cluster.name());
-        Permit permit = permits.granted(id, cluster.name(), asked.purposeOrEmpty())
+        Permit permit = permits.findPreviousGrant(id, cluster.name(), asked.purposeOrEmpty())
                 .orElseGet(() -> granted(id, cluster, asked));
         return Response.created(uri.getAbsolutePathBuilder()
                         .path(permit.id().toString())
@@ -113,7 +113,7 @@ class PermitResource {
     }
 
     private void refuseWhileNotAllowed(Cluster cluster) {
-        SchemaPermission permission = statuses.now(cluster).schemaChanges();
+        SchemaPermission permission = statuses.readCurrent(cluster).schemaChanges();
         if (!permission.allowed()) {
             throw Refusal.locked(permission.reason(), permission.retryAfter());
         }
@@ -134,9 +134,9 @@ class PermitResource {
         Cluster cluster = clusters.named(name).cluster();
         UUID permit = parse(id);
         refuseOthers(cluster.name(), permit);
-        SchemaPermits.checkTimeToLive(asked.timeToLive());
+        SchemaPermits.validateTimeToLive(asked.timeToLive());
         // An unknown or expired permit gets its specific error, regardless of the state of the nodes.
-        if (permits.open(cluster.name()).stream().anyMatch(open -> open.id().equals(permit))) {
+        if (permits.listOpen(cluster.name()).stream().anyMatch(open -> open.id().equals(permit))) {
             refuseWhileNotAllowed(cluster);
         }
         return PermitBody.of(permits.renew(cluster.name(), permit, asked.timeToLive(), caller.actor()));
@@ -150,7 +150,7 @@ class PermitResource {
     public void giveBack(@PathParam("name") String name, @PathParam("id") String id) {
         ClusterName cluster = clusters.named(name).cluster().name();
         refuseOthers(cluster, parse(id));
-        permits.giveBack(cluster, parse(id), caller.actor());
+        permits.returnPermit(cluster, parse(id), caller.actor());
     }
 
     private void refuseOthers(ClusterName cluster, UUID id) {

@@ -6,7 +6,7 @@ import io.convoy.base.Refusal;
 import io.convoy.hooks.permits.SchemaPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.nodestatus.ClusterStatus;
-import io.convoy.nodestatus.NodeStatuses;
+import io.convoy.nodestatus.NodeStatusService;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -22,9 +22,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 class SchemaChangesResource {
 
     private final Clusters clusters;
-    private final NodeStatuses statuses;
+    private final NodeStatusService statuses;
 
-    SchemaChangesResource(Clusters clusters, NodeStatuses statuses) {
+    SchemaChangesResource(Clusters clusters, NodeStatusService statuses) {
         this.clusters = clusters;
         this.statuses = statuses;
     }
@@ -39,7 +39,7 @@ class SchemaChangesResource {
             responseCode = "423",
             description = "No, or Convoy does not know. Ask again after the seconds in Retry-After")
     public SchemaChangesBody schemaChanges(@PathParam("name") String name) {
-        ClusterStatus status = statuses.now(clusters.named(name).cluster());
+        ClusterStatus status = statuses.readCurrent(clusters.named(name).cluster());
         SchemaPermission permission = status.schemaChanges();
         if (!permission.allowed()) {
             throw Refusal.locked(permission.reason(), permission.retryAfter());

@@ -71,7 +71,7 @@ class SchemaFreezeResource {
         if (request == null || request.until() == null) {
             throw Refusal.invalidAt("/until", "until is missing: say when the freeze ends, as in 2027-01-31T06:00:00Z");
         }
-        return toBody(freezes.set(
+        return toBody(freezes.setFreeze(
                 cluster, Objects.requireNonNullElse(request.reason(), ""), request.until(), caller.actor()));
     }
 
@@ -83,7 +83,7 @@ class SchemaFreezeResource {
             responseCode = "202",
             description = "It ends as soon as Convoy can restore the guardrails of the nodes")
     public Response lift(@PathParam("name") String name) {
-        boolean isGone = freezes.lift(clusters.named(name).cluster(), caller.actor());
+        boolean isGone = freezes.liftFreeze(clusters.named(name).cluster(), caller.actor());
         return (isGone ? Response.noContent() : Response.accepted()).build();
     }
 
@@ -95,6 +95,6 @@ class SchemaFreezeResource {
                 freeze.setBy().name(),
                 freeze.setAt(),
                 freeze.enforcedAt().orElse(null),
-                permits.open(freeze.cluster()).size());
+                permits.listOpen(freeze.cluster()).size());
     }
 }

@@ -6,7 +6,7 @@ import io.convoy.api.inventory.Clusters;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.nodestatus.ClusterStatus;
-import io.convoy.nodestatus.NodeStatuses;
+import io.convoy.nodestatus.NodeStatusService;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 class StatusResource {
 
     private final Clusters clusters;
-    private final NodeStatuses statuses;
+    private final NodeStatusService statuses;
     private final StatusAnswers answers;
 
-    StatusResource(Clusters clusters, NodeStatuses statuses, StatusAnswers answers) {
+    StatusResource(Clusters clusters, NodeStatusService statuses, StatusAnswers answers) {
         this.clusters = clusters;
         this.statuses = statuses;
         this.answers = answers;
@@ -65,7 +65,7 @@ class StatusResource {
         Duration longest = Optional.ofNullable(wait).map(LongPoll::parse).orElse(Duration.ZERO);
         KnownVersion known = KnownVersion.of(since, ifNoneMatch);
         Cluster cluster = clusters.named(name).cluster();
-        return statuses.after(cluster, known.orNone(), longest).map(status -> answers.of(status, known));
+        return statuses.awaitChange(cluster, known.orNone(), longest).map(status -> answers.of(status, known));
     }
 
     @GET
@@ -75,7 +75,7 @@ class StatusResource {
     @Operation(summary = "The same as a stream of events: one now, one for each new version, and one every ttlSeconds")
     public Multi<OutboundSseEvent> stream(@PathParam("name") String name, @Context Sse sse) {
         Cluster cluster = clusters.named(name).cluster();
-        return statuses.stream(cluster).map(status -> event(status, sse));
+        return statuses.streamChanges(cluster).map(status -> event(status, sse));
     }
 
     private static OutboundSseEvent event(ClusterStatus status, Sse sse) {

@@ -5,7 +5,7 @@ import io.convoy.api.http.KnownVersion;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.nodestatus.ClusterStatus;
-import io.convoy.nodestatus.NodeStatuses;
+import io.convoy.nodestatus.NodeStatusService;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -31,12 +31,12 @@ class UnchangedStatus {
     private static final String BEFORE_NAME = "/api/v1/clusters/";
     private static final String AFTER_NAME = "/status";
 
-    private final NodeStatuses statuses;
+    private final NodeStatusService statuses;
     private final StatusAnswers answers;
     private final Authentication authentication;
     private final EventLoops loops = new EventLoops();
 
-    UnchangedStatus(NodeStatuses statuses, StatusAnswers answers, Authentication authentication) {
+    UnchangedStatus(NodeStatusService statuses, StatusAnswers answers, Authentication authentication) {
         this.statuses = statuses;
         this.answers = answers;
         this.authentication = authentication;
@@ -48,7 +48,7 @@ class UnchangedStatus {
 
     private void answer(RoutingContext context) {
         HttpServerRequest request = context.request();
-        Optional<ClusterStatus> known = asked(request).flatMap(statuses::known);
+        Optional<ClusterStatus> known = asked(request).flatMap(statuses::findCached);
         if (known.isEmpty()) {
             context.next();
             return;
@@ -112,7 +112,7 @@ class UnchangedStatus {
 
     private void hold(RoutingContext context, ClusterName cluster, LongPoll poll) {
         HeldPoll held = new HeldPoll(context.response(), answers, loops.current());
-        Runnable leave = statuses.await(cluster, poll.since(), poll.longest(), held);
+        Runnable leave = statuses.addListener(cluster, poll.since(), poll.longest(), held);
         context.response().closeHandler(gone -> leave.run());
     }
 }

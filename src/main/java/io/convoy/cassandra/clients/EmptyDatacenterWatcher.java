@@ -91,7 +91,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         return listFirstVerifications(position, 0)
                 .map(VerifyDatacenter::datacenter)
                 .distinct()
-                .filter(datacenter -> position.begun(SetReplication.class)
+                .filter(datacenter -> position.startedSteps(SetReplication.class)
                         .anyMatch(step -> !Keyspace.isSystem(step.keyspace())
                                 && step.replication().replicasIn(datacenter) > 0))
                 .toList();

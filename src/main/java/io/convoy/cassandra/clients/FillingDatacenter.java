@@ -36,11 +36,11 @@ final class FillingDatacenter {
     }
 
     void keep(ClientLog log) {
-        context.notes().keep(key(), log);
+        context.notes().put(key(), log);
         List<String> blindSpots =
                 List.of("The counters do not tell whether a read found its row.", ClientMessages.COMPARISON_BLIND_SPOT);
         context.notes()
-                .measure(
+                .putMeasurement(
                         key(),
                         log.toMeasurement("Clients of " + datacenter + " before it was verified", context, blindSpots));
     }
@@ -74,7 +74,7 @@ final class FillingDatacenter {
     }
 
     void markVerified() {
-        context.notes().keep(verifiedKey(), new Verified(context.now()));
+        context.notes().put(verifiedKey(), new Verified(context.now()));
     }
 
     private String key() {

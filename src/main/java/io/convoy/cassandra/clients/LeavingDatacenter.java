@@ -68,12 +68,12 @@ final class LeavingDatacenter {
     }
 
     void keep(ClientLog log) {
-        context.notes().keep(key(), log);
+        context.notes().put(key(), log);
     }
 
     void measureProof(ClientLog log) {
         context.notes()
-                .measure(
+                .putMeasurement(
                         "clients/proof/" + context.step() + "/" + context.direction(),
                         log.toMeasurement(
                                 "Clients of " + datacenter + " during " + context.step(),
@@ -83,7 +83,7 @@ final class LeavingDatacenter {
 
     void measureSinceProof(ClientLog log) {
         context.notes()
-                .measure(
+                .putMeasurement(
                         key(),
                         log.toMeasurement(
                                 "Clients of " + datacenter + " until its replicas were withdrawn",

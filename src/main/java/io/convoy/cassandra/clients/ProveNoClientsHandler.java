@@ -67,7 +67,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         if (!unknown.isEmpty()) {
             return ClientMessages.cannotRead(unknown);
         }
-        Optional<Memory> known = memory.known().filter(earlier -> earlier.log().isPresent());
+        Optional<Memory> known = memory.get().filter(earlier -> earlier.log().isPresent());
         ClientLog earlier = known.flatMap(Memory::log).orElseGet(() -> ClientLog.beginWith(sample));
         ClientActivity activity = earlier.compare(sample, ClientActivity.OwnReads.NONE, context);
         ClientLog log = earlier.add(sample, activity, false);
@@ -85,7 +85,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         boolean hasUnknownSender = isDisturbed
                 ? activity.hasUnknownSender()
                 : known.flatMap(Memory::hasUnknownSender).orElse(false);
-        memory.keep(new Memory(quietSince, Map.of(), Optional.of(log), Optional.of(hasUnknownSender)));
+        memory.set(new Memory(quietSince, Map.of(), Optional.of(log), Optional.of(hasUnknownSender)));
         leaving.measureProof(log);
         if (connected.isPresent()) {
             return connected.get();

@@ -83,7 +83,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
         }
         String unprovenKey = "clients/unproven/" + datacenter + "/" + context.direction();
         if (known.isEmpty() && !sample.nodes().isEmpty()) {
-            context.notes().keep(unprovenKey, new LateProof(context.now().plus(quiet)));
+            context.notes().put(unprovenKey, new LateProof(context.now().plus(quiet)));
         }
         ClientLog earlier = known.orElseGet(() -> ClientLog.beginWith(sample)).acknowledge(datacenter, context);
         ClientActivity activity = earlier.compare(sample, ClientActivity.OwnReads.POSSIBLE, context);
@@ -121,7 +121,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
     private static Map<String, Duration> listProofs(Step step, Position position) {
         boolean isForward = position.direction() == RunState.Direction.FORWARD;
         Stream<ProveNoClients> proofs =
-                isForward ? position.done(ProveNoClients.class) : position.takenBack(ProveNoClients.class);
+                isForward ? position.completedSteps(ProveNoClients.class) : position.undoneSteps(ProveNoClients.class);
         Map<String, Duration> quiet = new TreeMap<>();
         proofs.filter(proof -> (isForward && step instanceof PointOfNoReturn) || withdraws(step, proof.datacenter()))
                 .forEach(proof -> quiet.merge(

@@ -49,7 +49,7 @@ final class ConversionGuard implements DeletionGuard {
     private static Optional<RepairKeyspace> findRepairAfter(Step step, Position position) {
         if (!(step instanceof SetReplication change)
                 || position.direction() == Direction.BACK
-                || position.done(JoinDatacenter.class).findAny().isPresent()) {
+                || position.completedSteps(JoinDatacenter.class).findAny().isPresent()) {
             return Optional.empty();
         }
         return PlanQueries.findFrom(position.plan(), position.step() + 1, Step.class)
@@ -94,7 +94,7 @@ final class ConversionGuard implements DeletionGuard {
             }
         }
         RepairMark.findComplete(context.notes(), repair.keyspace()).ifPresent(begun -> context.notes()
-                .measure("conversion/" + repair.keyspace(), measure(repair, begun, now)));
+                .putMeasurement("conversion/" + repair.keyspace(), measure(repair, begun, now)));
         return Optional.empty();
     }
 

@@ -96,7 +96,7 @@ final class DatacenterUseGuard implements DeletionGuard {
         }
         if (!(step instanceof PointOfNoReturn)) {
             leaving.forEach(datacenter -> context.notes()
-                    .measure("replication/" + datacenter, measure(placement, datacenter, context.now())));
+                    .putMeasurement("replication/" + datacenter, measure(placement, datacenter, context.now())));
         }
         return StepObjections.raise(
                 context,

@@ -96,7 +96,7 @@ final class HintDeliveryGuard implements DeletionGuard {
                             + DurationText.format(HintCounters.UNTIL_LISTED),
                     POLL_INTERVAL));
         }
-        context.notes().measure("hints/" + datacenter, measure(datacenter, hints, down, context.now()));
+        context.notes().putMeasurement("hints/" + datacenter, measure(datacenter, hints, down, context.now()));
         return Optional.empty();
     }
 

@@ -16,7 +16,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.Schema;
 import io.convoy.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.cassandra.verify.VerifyDatacenterHandler;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepHandler;
@@ -48,8 +48,8 @@ final class LiveClusterProofs implements ClusterProofs {
 
     @Inject
     LiveClusterProofs(
-            CassandraConnections links, VerifyDatacenterHandler comparisons, RepairKeyspaceHandler repairs, Runs runs) {
-        this(links, comparisons, repairs, run -> findLastBegun(runs.report(run).steps()));
+            CassandraConnections links, VerifyDatacenterHandler comparisons, RepairKeyspaceHandler repairs, RunService runs) {
+        this(links, comparisons, repairs, run -> findLastBegun(runs.createReport(run).steps()));
     }
 
     LiveClusterProofs(
@@ -142,12 +142,12 @@ final class LiveClusterProofs implements ClusterProofs {
         try {
             Outcome outcome = handler.advance(step, context, memory);
             if (outcome instanceof Outcome.Done) {
-                memory.forget();
+                memory.clear();
             }
             return outcome;
         } finally {
-            memory.known().ifPresentOrElse(known -> context.notes().keep(key, known), () -> context.notes()
-                    .forget(key));
+            memory.get().ifPresentOrElse(known -> context.notes().put(key, known), () -> context.notes()
+                    .remove(key));
         }
     }
 }

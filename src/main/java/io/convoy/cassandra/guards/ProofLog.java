@@ -19,9 +19,9 @@ final class ProofLog {
 
     static void add(StepContext context, ReplicaRemoval removal, String proof) {
         String prefix = prefix(removal);
-        context.notes().keep(prefix + removal.keyspace(), new Entry(removal.keyspace(), context.now(), proof));
+        context.notes().put(prefix + removal.keyspace(), new Entry(removal.keyspace(), context.now(), proof));
         context.notes()
-                .measure(
+                .putMeasurement(
                         prefix,
                         new Measurement(
                                 "Proofs before " + removal.leaving() + " gave up replicas",

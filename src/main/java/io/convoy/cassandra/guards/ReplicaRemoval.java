@@ -37,7 +37,7 @@ record ReplicaRemoval(String keyspace, String leaving, String staying, int repli
                 step instanceof SetReplication || step instanceof DetachCluster || step instanceof DeleteCluster;
         if (!changesReplicas
                 || (!isRollback
-                        && position.done(PointOfNoReturn.class).findAny().isEmpty())) {
+                        && position.completedSteps(PointOfNoReturn.class).findAny().isEmpty())) {
             return List.of();
         }
         List<ReplicaRemoval> removals = new ArrayList<>();

@@ -43,7 +43,7 @@ public record HintCounters(Map<String, Long> written, Instant since) {
                 .find(key, HintCounters.class)
                 .filter(known -> known.written.equals(written))
                 .orElseGet(() -> new HintCounters(written, context.now()));
-        context.notes().keep(key, counters);
+        context.notes().put(key, counters);
         return counters;
     }
 

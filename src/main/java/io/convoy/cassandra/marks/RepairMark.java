@@ -12,12 +12,12 @@ import java.util.Optional;
 public record RepairMark(Mark begun, boolean isComplete) {
 
     public static void begin(RunNotes notes, String keyspace, Mark mark) {
-        notes.keep(key(keyspace), new RepairMark(mark, false));
+        notes.put(key(keyspace), new RepairMark(mark, false));
     }
 
     public static void complete(RunNotes notes, String keyspace) {
         notes.find(key(keyspace), RepairMark.class)
-                .ifPresent(repair -> notes.keep(key(keyspace), new RepairMark(repair.begun, true)));
+                .ifPresent(repair -> notes.put(key(keyspace), new RepairMark(repair.begun, true)));
     }
 
     /** Returns the snapshot from the start of the keyspace's last repair, if that repair has succeeded. */

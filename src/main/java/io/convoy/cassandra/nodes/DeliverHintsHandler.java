@@ -125,14 +125,14 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
 
     static Outcome judge(List<String> obstacles, StepMemory<Quiet> memory, Instant now) {
         if (!obstacles.isEmpty()) {
-            memory.forget();
+            memory.clear();
             return Outcome.waiting("Some hints may not be delivered yet: " + String.join("; ", obstacles), LOOK_AGAIN);
         }
-        Instant since = memory.known()
+        Instant since = memory.get()
                 .filter(quiet -> Duration.between(quiet.seen(), now).compareTo(NOT_LOOKED) <= 0)
                 .map(Quiet::since)
                 .orElse(now);
-        memory.keep(new Quiet(since, now));
+        memory.set(new Quiet(since, now));
         return Duration.between(since, now).compareTo(LONG_ENOUGH) < 0
                 ? Outcome.waiting(
                         "No hints left since " + DurationText.formatInstant(since) + "; this must stay so for a while",

@@ -59,15 +59,15 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
         }
         // The ALTER is not repeated at once: a role may not change its own SUPERUSER flag, and 5.0 allows only one
         // password change every five seconds.
-        if (ready && memory.known().isPresent()) {
-            memory.forget();
+        if (ready && memory.get().isPresent()) {
+            memory.clear();
             return Outcome.retry("The role " + step.role() + " is there, but " + node.endpoint()
                     + " refuses its login. Convoy will set its" + " password again");
         }
         String verb = role.isPresent() ? "ALTER" : "CREATE";
         node.change(verb + " ROLE " + Cql.name(login.user()) + " WITH PASSWORD = " + Cql.text(login.password())
                 + " AND SUPERUSER = true AND LOGIN = true");
-        memory.keep(new Made(context.now()));
+        memory.set(new Made(context.now()));
         return Outcome.waiting(
                 "The role " + step.role() + " was created. Next, Convoy checks that it can log in", LOOK_AGAIN);
     }

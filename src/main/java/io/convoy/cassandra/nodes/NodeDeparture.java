@@ -61,9 +61,9 @@ final class NodeDeparture {
      * @param memory the record of the last attempt; a failed attempt is started again
      */
     State advance(ClusterConnections link, String address, boolean force, StepMemory<Leaving> memory) {
-        boolean retry = !memory.known().equals(Optional.of(new Leaving(address, false)));
+        boolean retry = !memory.get().equals(Optional.of(new Leaving(address, false)));
         State state = advance(link, address, force, retry);
-        memory.keep(new Leaving(address, state.failed()));
+        memory.set(new Leaving(address, state.failed()));
         return state;
     }
 

@@ -82,7 +82,7 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
                             + ", which have not been read twice",
                     LOOK_AGAIN);
         }
-        context.notes().measure("clients/transactions", measureTransactions(habits, context));
+        context.notes().putMeasurement("clients/transactions", measureTransactions(habits, context));
         return done(habits, findings);
     }
 

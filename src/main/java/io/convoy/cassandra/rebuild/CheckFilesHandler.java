@@ -71,7 +71,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                 new TreeSet<>(Schema.replications(link.anyCql()).keySet());
         keyspaces.retainAll(new HashSet<>(step.keyspaces()));
         Map<String, String> upTo =
-                new TreeMap<>(memory.known().orElse(CheckedFiles.NONE).upTo());
+                new TreeMap<>(memory.get().orElse(CheckedFiles.NONE).upTo());
         Set<String> live = GossipView.ofAny(ring.addresses(), link).live();
 
         Map<String, FileCheck.Stand> stands = goOn(link, nodes, keyspaces, upTo, live);
@@ -81,7 +81,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                 upTo.put(node.hostId(), stand.upTo());
             }
         });
-        memory.keep(new CheckedFiles(upTo));
+        memory.set(new CheckedFiles(upTo));
         return outcome(step, nodes, keyspaces, upTo, stands);
     }
 

@@ -107,7 +107,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                     + scene.obstacle().get());
         }
         RebuildState state =
-                new RebuildState(scene.keyspaces(), memory.known().orElse(RebuildMemory.NOTHING), scene.hostIds());
+                new RebuildState(scene.keyspaces(), memory.get().orElse(RebuildMemory.NOTHING), scene.hostIds());
         RebuildPlan plan = plan(scene, state);
         Set<String> busy = plan.isComplete() && state.open().isEmpty()
                 ? Set.of()
@@ -124,7 +124,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         reports,
                         ring.backlogs().behind(busy))
                 .outcome(step, settings, now);
-        memory.keep(outcome instanceof Outcome.Failed ? state.memory().withoutTroubles() : state.memory());
+        memory.set(outcome instanceof Outcome.Failed ? state.memory().withoutTroubles() : state.memory());
         return outcome;
     }
 

@@ -51,10 +51,10 @@ record RebuildOutcome(
         Progress progress = new RebuildProgress(left, scene, reports.given(), reports.silent()).progress();
         Progress told = behind.isEmpty()
                 ? progress
-                : progress.with(String.join(", ", behind)
+                : progress.appendDetail(String.join(", ", behind)
                         + " dropped writes or has many compactions to do, and gets more when it has caught up");
         return RebuildWarnings.words(scene, left, state, reports.silent(), now)
-                .map(told::with)
+                .map(told::appendDetail)
                 .orElse(told);
     }
 

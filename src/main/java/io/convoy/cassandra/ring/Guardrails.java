@@ -2,7 +2,7 @@ package io.convoy.cassandra.ring;
 
 import io.convoy.cassandra.link.JmxNode;
 import io.convoy.cassandra.link.StorageService;
-import io.convoy.hooks.freeze.NodeGuard;
+import io.convoy.hooks.freeze.NodeGuardrails;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -32,12 +32,12 @@ public final class Guardrails {
         this.node = node;
     }
 
-    public NodeGuard look() {
+    public NodeGuardrails look() {
         return node.ask(this::look);
     }
 
     /** Disables every supported schema operation on the node and returns the resulting state. */
-    public NodeGuard enforce() {
+    public NodeGuardrails enforce() {
         return node.ask(beans -> {
             for (String name : known(beans)) {
                 set(beans, name, false);
@@ -46,10 +46,10 @@ public final class Guardrails {
         });
     }
 
-    public NodeGuard restore(List<NodeGuard.Setting> originals) {
+    public NodeGuardrails restore(List<NodeGuardrails.GuardrailSetting> originals) {
         return node.ask(beans -> {
             List<String> known = known(beans);
-            for (NodeGuard.Setting original : originals) {
+            for (NodeGuardrails.GuardrailSetting original : originals) {
                 if (known.contains(original.name())) {
                     set(beans, original.name(), Boolean.parseBoolean(original.value()));
                 }
@@ -58,19 +58,19 @@ public final class Guardrails {
         });
     }
 
-    private NodeGuard look(MBeanServerConnection beans) throws IOException, JMException {
+    private NodeGuardrails look(MBeanServerConnection beans) throws IOException, JMException {
         List<String> known = known(beans);
         if (known.isEmpty()) {
             String why = "its version has no guardrail against drops";
-            return new NodeGuard(node.address(), false, List.of(), Optional.of(why));
+            return new NodeGuardrails(node.address(), false, List.of(), Optional.of(why));
         }
-        List<NodeGuard.Setting> settings =
+        List<NodeGuardrails.GuardrailSetting> settings =
                 beans.getAttributes(GUARDRAILS, known.toArray(String[]::new)).asList().stream()
-                        .map(attribute -> new NodeGuard.Setting(
+                        .map(attribute -> new NodeGuardrails.GuardrailSetting(
                                 node.address(), attribute.getName(), String.valueOf(attribute.getValue())))
                         .toList();
         boolean enforced = settings.stream().allMatch(setting -> setting.value().equals("false"));
-        return new NodeGuard(node.address(), enforced, settings, Optional.empty());
+        return new NodeGuardrails(node.address(), enforced, settings, Optional.empty());
     }
 
     private static void set(MBeanServerConnection beans, String name, boolean value) throws IOException, JMException {

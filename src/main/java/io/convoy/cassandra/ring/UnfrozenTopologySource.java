@@ -1,7 +1,7 @@
 package io.convoy.cassandra.ring;
 
 import io.convoy.cassandra.settings.EffectiveSettings;
-import io.convoy.hooks.freeze.NodeGuard;
+import io.convoy.hooks.freeze.NodeGuardrails;
 import io.convoy.hooks.freeze.SchemaFreezes;
 import io.convoy.inventory.model.Cluster;
 import jakarta.annotation.Priority;
@@ -33,7 +33,7 @@ final class UnfrozenTopologySource implements TopologySource {
     @Override
     public Topology observe(Cluster cluster) {
         // A freeze may begin or end while the nodes are read, so the originals are read before and after.
-        List<NodeGuard.Setting> originals = new ArrayList<>(freezes.listOriginals(cluster.name()));
+        List<NodeGuardrails.GuardrailSetting> originals = new ArrayList<>(freezes.listOriginals(cluster.name()));
         Topology seen = observer.observe(cluster);
         originals.addAll(freezes.listOriginals(cluster.name()));
         return new Topology(
@@ -52,9 +52,9 @@ final class UnfrozenTopologySource implements TopologySource {
                 restore(seen.configuration(), originals));
     }
 
-    private static ClusterConfiguration restore(ClusterConfiguration seen, List<NodeGuard.Setting> originals) {
+    private static ClusterConfiguration restore(ClusterConfiguration seen, List<NodeGuardrails.GuardrailSetting> originals) {
         Map<String, EffectiveSettings> settings = new HashMap<>(seen.settings());
-        for (NodeGuard.Setting original : originals) {
+        for (NodeGuardrails.GuardrailSetting original : originals) {
             settings.computeIfPresent(
                     original.node(),
                     (node, frozen) -> frozen.with(Map.of(toYamlKey(original.name()), original.value())));

@@ -60,7 +60,7 @@ record ComparisonMemory(
      * missed writes unobserved.
      */
     static ComparisonMemory of(StepMemory<ComparisonMemory> memory, Instant now) {
-        return memory.known()
+        return memory.get()
                 .filter(known -> Duration.between(known.seen(), now).compareTo(HINTS_KEPT) < 0)
                 .orElseGet(() -> new ComparisonMemory(Map.of(), Map.of(), Map.of(), Map.of(), now));
     }

@@ -68,7 +68,7 @@ public final class FinishTransactionsHandler
     @Override
     public Outcome advance(FinishTransactions step, StepContext context, StepMemory<Repairs> memory) {
         ClusterLook look = ClusterLook.at(links.to(context.cluster()), covers);
-        Repairs known = memory.known().orElseGet(() -> new Repairs(used(step, look), Map.of()));
+        Repairs known = memory.get().orElseGet(() -> new Repairs(used(step, look), Map.of()));
         Map<String, RepairLedger> ledgers = new TreeMap<>();
         for (String name : known.used()) {
             look.keyspace(name)
@@ -86,7 +86,7 @@ public final class FinishTransactionsHandler
         Outcome outcome = outcome(ledgers);
         Map<String, KeyspaceRepair> after = new HashMap<>();
         ledgers.forEach((name, ledger) -> after.put(name, ledger.memory()));
-        memory.keep(new Repairs(known.used(), after));
+        memory.set(new Repairs(known.used(), after));
         return outcome;
     }
 

@@ -58,10 +58,10 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                 .filter(datacenter -> !keyspace.get().replication().isPerDatacenter()
                         || keyspace.get().replication().replicasIn(datacenter) > 0)
                 .toList();
-        RepairLedger ledger = look.ledger(keyspace.get(), datacenters, look.nodes(datacenters), memory.known());
+        RepairLedger ledger = look.ledger(keyspace.get(), datacenters, look.nodes(datacenters), memory.get());
         boolean isMarked =
                 tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
-        if (isMarked && memory.known().isEmpty()) {
+        if (isMarked && memory.get().isEmpty()) {
             RepairMark.begin(
                     context.notes(),
                     step.keyspace(),
@@ -69,7 +69,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         }
         new RepairExecution(look.link(), links.threads(), RepairCommand.Kind.REPAIR, Set.copyOf(datacenters), tables)
                 .advance(List.of(ledger), look.live(), Integer.MAX_VALUE);
-        memory.keep(ledger.memory());
+        memory.set(ledger.memory());
         if (isMarked && ledger.isComplete()) {
             RepairMark.complete(context.notes(), step.keyspace());
         }
@@ -87,7 +87,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         Optional<String> failure = ledger.failure();
         if (failure.isPresent()) {
             ledger.forgive();
-            memory.keep(ledger.memory());
+            memory.set(ledger.memory());
             return Outcome.retry("Repair of " + step.keyspace() + " failed: " + failure.get());
         }
         Set<String> missing = ledger.missing(live);

@@ -74,10 +74,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         }
         comparison.compareTrees(allowance);
         comparison.leaveOut(table -> isWaived(context, table));
-        memory.keep(comparison.memory());
+        memory.set(comparison.memory());
         long deadline = System.nanoTime() + BUDGET.toNanos();
         comparison.compareRows(allowance, deadline);
-        memory.keep(comparison.memory());
+        memory.set(comparison.memory());
         ComparisonReport report = new ComparisonReport(
                 step,
                 comparison.keyspaces().stream().map(Keyspace::name).toList(),
@@ -96,7 +96,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         Optional<Outcome> objection =
                 outcome instanceof Outcome.Waiting ? Optional.empty() : offerWaivers(context, outcome, report);
         if (objection.isEmpty() && outcome instanceof Outcome.Failed) {
-            memory.keep(comparison.memory().triedAnew());
+            memory.set(comparison.memory().triedAnew());
         }
         return objection.orElse(outcome);
     }

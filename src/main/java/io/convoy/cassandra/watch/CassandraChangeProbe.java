@@ -9,7 +9,7 @@ import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.Schema;
-import io.convoy.execution.run.ChangeProbe;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * rebuild it also asks every node for running repairs, because Convoy starts none at that time.
  */
 @Singleton
-final class CassandraChangeProbe implements ChangeProbe {
+final class CassandraChangeProbe implements DriftProbe {
 
     private final CassandraConnections links;
 
@@ -63,7 +63,7 @@ final class CassandraChangeProbe implements ChangeProbe {
     }
 
     private List<Difference> repairs(ClusterConnections link, Ring ring, Position at) {
-        if (at.underWay().stream().noneMatch(CassandraChangeProbe::rebuilds)) {
+        if (at.currentSteps().stream().noneMatch(CassandraChangeProbe::rebuilds)) {
             return List.of();
         }
         return ForeignRepairs.among(NodeAnswers.ask(

@@ -40,7 +40,7 @@ final class CassandraLatencyProbe implements LatencyProbe {
     @Override
     public Optional<ClientLatency> latency(Cluster cluster) {
         ClusterConnections link = links.to(cluster);
-        return ClientLatency.of(NodeAnswers.ask(
+        return ClientLatency.aggregate(NodeAnswers.ask(
                         Ring.of(link).addresses(),
                         address -> link.jmxNode(address).ask(CassandraLatencyProbe::read),
                         links.threads())

@@ -5,7 +5,7 @@ import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeAnswers;
 import io.convoy.cassandra.ring.Guardrails;
 import io.convoy.cassandra.ring.Ring;
-import io.convoy.hooks.freeze.NodeGuard;
+import io.convoy.hooks.freeze.NodeGuardrails;
 import io.convoy.hooks.freeze.SchemaGuard;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
@@ -30,12 +30,12 @@ public final class CassandraSchemaGuard implements SchemaGuard {
     }
 
     @Override
-    public List<NodeGuard> enforce(Cluster cluster) {
+    public List<NodeGuardrails> enforce(Cluster cluster) {
         return onEveryNode(cluster, Guardrails::enforce);
     }
 
     @Override
-    public List<NodeGuard> restore(Cluster cluster, List<NodeGuard.Setting> originals) {
+    public List<NodeGuardrails> restore(Cluster cluster, List<NodeGuardrails.GuardrailSetting> originals) {
         ClusterConnections link = links.to(cluster);
         return onEveryNode(link, address -> new Guardrails(link.jmxNode(address))
                 .restore(originals.stream()
@@ -44,26 +44,26 @@ public final class CassandraSchemaGuard implements SchemaGuard {
     }
 
     @Override
-    public List<NodeGuard> look(Cluster cluster) {
+    public List<NodeGuardrails> look(Cluster cluster) {
         return onEveryNode(cluster, Guardrails::look);
     }
 
-    private List<NodeGuard> onEveryNode(Cluster cluster, Function<Guardrails, NodeGuard> act) {
+    private List<NodeGuardrails> onEveryNode(Cluster cluster, Function<Guardrails, NodeGuardrails> act) {
         ClusterConnections link = links.to(cluster);
         return onEveryNode(link, address -> act.apply(new Guardrails(link.jmxNode(address))));
     }
 
-    private List<NodeGuard> onEveryNode(ClusterConnections link, Function<String, NodeGuard> act) {
+    private List<NodeGuardrails> onEveryNode(ClusterConnections link, Function<String, NodeGuardrails> act) {
         Ring ring = Ring.of(link);
-        NodeAnswers<NodeGuard> answers = NodeAnswers.ask(ring.addresses(), act, links.threads());
+        NodeAnswers<NodeGuardrails> answers = NodeAnswers.ask(ring.addresses(), act, links.threads());
         return ring.addresses().stream()
                 .map(address ->
                         Optional.ofNullable(answers.given().get(address)).orElseGet(() -> silent(address, answers)))
                 .toList();
     }
 
-    private static NodeGuard silent(String address, NodeAnswers<NodeGuard> answers) {
-        return new NodeGuard(
+    private static NodeGuardrails silent(String address, NodeAnswers<NodeGuardrails> answers) {
+        return new NodeGuardrails(
                 address, false, List.of(), Optional.ofNullable(answers.silent().get(address)));
     }
 }

@@ -34,13 +34,13 @@ final class ExpectedKeyspaces {
 
     ExpectedKeyspaces(Position at) {
         PlanFacts.replications(at.plan().facts()).forEach(this::only);
-        at.done(SetReplication.class).forEach(set -> only(set.keyspace(), words(set)));
+        at.completedSteps(SetReplication.class).forEach(set -> only(set.keyspace(), words(set)));
         Map<String, String> takenBack = new TreeMap<>();
-        at.takenBack(SetReplication.class).forEach(set -> takenBack.put(set.keyspace(), words(set)));
+        at.undoneSteps(SetReplication.class).forEach(set -> takenBack.put(set.keyspace(), words(set)));
         takenBack.forEach(this::also);
-        at.underWay(SetReplication.class).forEach(set -> also(set.keyspace(), words(set)));
-        if (at.begun(ApplyCluster.class).findAny().isPresent()
-                || at.takenBack(DeleteCluster.class).findAny().isPresent()) {
+        at.currentSteps(SetReplication.class).forEach(set -> also(set.keyspace(), words(set)));
+        if (at.startedSteps(ApplyCluster.class).findAny().isPresent()
+                || at.undoneSteps(DeleteCluster.class).findAny().isPresent()) {
             expectItsOperator(at.plan());
         }
     }

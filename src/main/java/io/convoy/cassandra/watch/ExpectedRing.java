@@ -45,21 +45,21 @@ final class ExpectedRing {
     ExpectedRing(Position at) {
         found = PlanFacts.nodes(at.plan().facts());
         leaving = Stream.concat(
-                        at.begun(DecommissionNode.class).map(DecommissionNode::datacenter),
-                        Stream.concat(at.underWay(LeaveDatacenter.class), at.takenBack(LeaveDatacenter.class))
+                        at.startedSteps(DecommissionNode.class).map(DecommissionNode::datacenter),
+                        Stream.concat(at.currentSteps(LeaveDatacenter.class), at.undoneSteps(LeaveDatacenter.class))
                                 .map(LeaveDatacenter::datacenter))
                 .collect(Collectors.toSet());
-        left = at.done(DecommissionNode.class).map(DecommissionNode::address).collect(Collectors.toSet());
-        joined = at.done(JoinDatacenter.class)
+        left = at.completedSteps(DecommissionNode.class).map(DecommissionNode::address).collect(Collectors.toSet());
+        joined = at.completedSteps(JoinDatacenter.class)
                 .collect(Collectors.toMap(JoinDatacenter::datacenter, JoinDatacenter::nodesPerRack, (a, b) -> b));
         unsettled = Stream.of(
-                        at.begun(ProvisionNodes.class).map(ProvisionNodes::datacenter),
-                        at.begun(JoinDatacenter.class).map(JoinDatacenter::datacenter),
+                        at.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
+                        at.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
                         // If a Kubernetes operator starts the nodes, an earlier step of the plan ensures that the
                         // datacenter is empty.
-                        at.begun(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
+                        at.startedSteps(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
                         // A node that was stopped before it had fully joined may stay listed for a while.
-                        at.takenBack(RetireNodes.class).map(RetireNodes::datacenter))
+                        at.undoneSteps(RetireNodes.class).map(RetireNodes::datacenter))
                 .flatMap(datacenters -> datacenters)
                 .filter(datacenter -> !joined.containsKey(datacenter))
                 .collect(Collectors.toSet());

@@ -6,7 +6,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Node;
-import io.convoy.nodestatus.Lifecycle;
+import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ record KnownNodes(Map<String, Place> byAddress) {
                         address,
                         datacenter,
                         rack,
-                        Lifecycle.JOINING,
+                        NodeLifecycle.JOINING,
                         Optional.empty(),
                         false,
                         "its peers see it bootstrapping or replacing a node");
@@ -49,14 +49,14 @@ record KnownNodes(Map<String, Place> byAddress) {
             return new ObservedNode(name, address, datacenter, rack, lifecycle(pulse), Optional.empty(), false, reason);
         }
 
-        private Lifecycle lifecycle(Optional<NodePulse> pulse) {
+        private NodeLifecycle lifecycle(Optional<NodePulse> pulse) {
             if (pulse.isEmpty()) {
-                return planned ? Lifecycle.PLANNED : Lifecycle.DELETED;
+                return planned ? NodeLifecycle.PLANNED : NodeLifecycle.DELETED;
             }
             return switch (pulse.get().mode()) {
-                case "STARTING", "JOINING" -> Lifecycle.JOINING;
-                case "DECOMMISSIONED" -> Lifecycle.STOPPED;
-                default -> Lifecycle.PROVISIONED;
+                case "STARTING", "JOINING" -> NodeLifecycle.JOINING;
+                case "DECOMMISSIONED" -> NodeLifecycle.STOPPED;
+                default -> NodeLifecycle.PROVISIONED;
             };
         }
     }

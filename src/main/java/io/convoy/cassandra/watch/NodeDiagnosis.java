@@ -3,7 +3,7 @@ package io.convoy.cassandra.watch;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.ring.NodePulse;
 import io.convoy.cassandra.ring.Peer;
-import io.convoy.nodestatus.Lifecycle;
+import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import io.convoy.nodestatus.ObservedNode.Operation;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
 
     ObservedNode observe(NodePulse pulse, String commonSchemaVersion) {
-        Lifecycle lifecycle = lifecycle(pulse);
+        NodeLifecycle lifecycle = lifecycle(pulse);
         String reason = reason(lifecycle, pulse, commonSchemaVersion);
         return new ObservedNode(
                 name,
@@ -46,39 +46,39 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
                 peer.address(),
                 peer.datacenter(),
                 peer.rack(),
-                Lifecycle.UNREACHABLE,
+                NodeLifecycle.UNREACHABLE,
                 Optional.empty(),
                 false,
                 reason);
     }
 
-    private Lifecycle lifecycle(NodePulse pulse) {
+    private NodeLifecycle lifecycle(NodePulse pulse) {
         if (pulse.isSilent()) {
-            return pulse.isRefused() ? Lifecycle.STOPPED : Lifecycle.UNREACHABLE;
+            return pulse.isRefused() ? NodeLifecycle.STOPPED : NodeLifecycle.UNREACHABLE;
         }
         return switch (pulse.mode()) {
             case "NORMAL" -> normal(pulse);
-            case "STARTING", "JOINING" -> Lifecycle.JOINING;
-            case "LEAVING" -> Lifecycle.LEAVING;
-            case "DRAINING", "DRAINED" -> Lifecycle.DRAINING;
-            case "DECOMMISSIONED" -> Lifecycle.STOPPED;
-            case "DECOMMISSION_FAILED", "JOINING_FAILED" -> Lifecycle.FAILED;
-            default -> live ? Lifecycle.RUNNING : Lifecycle.UNREACHABLE;
+            case "STARTING", "JOINING" -> NodeLifecycle.JOINING;
+            case "LEAVING" -> NodeLifecycle.LEAVING;
+            case "DRAINING", "DRAINED" -> NodeLifecycle.DRAINING;
+            case "DECOMMISSIONED" -> NodeLifecycle.STOPPED;
+            case "DECOMMISSION_FAILED", "JOINING_FAILED" -> NodeLifecycle.FAILED;
+            default -> live ? NodeLifecycle.RUNNING : NodeLifecycle.UNREACHABLE;
         };
     }
 
-    private Lifecycle normal(NodePulse pulse) {
+    private NodeLifecycle normal(NodePulse pulse) {
         if (!live) {
-            return Lifecycle.UNREACHABLE;
+            return NodeLifecycle.UNREACHABLE;
         }
-        return pulse.streams().stream().anyMatch(StreamPlan::isRebuild) ? Lifecycle.REBUILDING : Lifecycle.RUNNING;
+        return pulse.streams().stream().anyMatch(StreamPlan::isRebuild) ? NodeLifecycle.REBUILDING : NodeLifecycle.RUNNING;
     }
 
-    private String reason(Lifecycle lifecycle, NodePulse pulse, String commonSchemaVersion) {
-        if (lifecycle == Lifecycle.REBUILDING) {
+    private String reason(NodeLifecycle lifecycle, NodePulse pulse, String commonSchemaVersion) {
+        if (lifecycle == NodeLifecycle.REBUILDING) {
             return "is being rebuilt: its data is incomplete until that ends";
         }
-        if (lifecycle != Lifecycle.RUNNING) {
+        if (lifecycle != NodeLifecycle.RUNNING) {
             return pulse.isSilent() ? silence() : "is " + pulse.mode() + (live ? "" : " and its peers see it DOWN");
         }
         if (!pulse.schemaVersion().equals(commonSchemaVersion)) {

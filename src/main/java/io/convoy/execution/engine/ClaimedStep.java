@@ -4,7 +4,7 @@ import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
@@ -20,16 +20,16 @@ import java.util.Optional;
 public record ClaimedStep(
         Run run,
         ChangePlan plan,
-        PlannedStep planned,
+        PlannedStep plannedStep,
         Direction direction,
         Attempt attempt,
-        JsonMemory memory,
+        JsonStepMemory memory,
         JsonNotes notes,
         Optional<String> confirmation,
         Optional<StepOverride> override) {
 
     /** Returns the step to execute: the planned step, or its undo step during a rollback. */
     Step step() {
-        return direction.selectStep(planned).orElseThrow();
+        return direction.selectStep(plannedStep).orElseThrow();
     }
 }

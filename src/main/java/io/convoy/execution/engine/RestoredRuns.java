@@ -12,11 +12,11 @@ import java.util.List;
 public class RestoredRuns {
 
     private final RunStore store;
-    private final RunMoves moves;
+    private final RunCommands commands;
 
-    RestoredRuns(RunStore store, RunMoves moves) {
+    RestoredRuns(RunStore store, RunCommands commands) {
         this.store = store;
-        this.moves = moves;
+        this.commands = commands;
     }
 
     /**
@@ -25,11 +25,11 @@ public class RestoredRuns {
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public int stopAll(String backupTime) {
-        List<Run> runs = store.activeRuns();
+        List<Run> runs = store.listActiveRuns();
         for (Run run : runs) {
             // A rollback that was requested before the backup would otherwise begin without being asked for again.
             store.takeRequest(run.id());
-            moves.move(run, Claim.position(run).gaveUp(describe(run, backupTime)), Actor.CONVOY);
+            commands.changeState(run, ClaimDecision.activeState(run).needsAttention(describe(run, backupTime)), Actor.CONVOY);
         }
         return runs.size();
     }

@@ -9,7 +9,7 @@ import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
@@ -27,46 +27,46 @@ public class RunAbandonment {
 
     private final RunStore store;
     private final NoteStore noteStore;
-    private final FrozenPlans plans;
+    private final RunPlanSource plans;
     private final DeletionGuards guards;
-    private final RunMoves moves;
+    private final RunCommands commands;
     private final Clock clock;
 
     public RunAbandonment(
             RunStore store,
             NoteStore noteStore,
-            FrozenPlans plans,
+            RunPlanSource plans,
             DeletionGuards guards,
-            RunMoves moves,
+            RunCommands commands,
             Clock clock) {
         this.store = store;
         this.noteStore = noteStore;
         this.plans = plans;
         this.guards = guards;
-        this.moves = moves;
+        this.commands = commands;
         this.clock = clock;
     }
 
     /** Abandons a run in any state that is not final, even if its plan cannot be read. */
     @Transactional
-    public Run abandon(RunId id, String reason, Actor by) {
-        Run run = moves.lock(id);
+    public Run abandon(RunId id, String reason, Actor actor) {
+        Run run = commands.lockAndRead(id);
         if (run.state().isFinal()) {
             throw Refusal.conflict("Run " + id + " has ended (" + run.state().word() + ") and cannot be abandoned");
         }
-        List<Attempt> attempts = store.attempts(id);
+        List<Attempt> attempts = store.listAttempts(id);
         JsonNotes notes = noteStore.open(id);
-        List<Leftover> left = plans.ifReadable(run)
+        List<Leftover> leftovers = plans.findReadablePlan(run)
                 .map(plan -> Position.of(run, plan))
-                .map(position -> Leftovers.list(position, attempts, guards.listUnprovenLosses(position, notes)))
-                .orElseGet(() -> Leftovers.listWithoutPlan(attempts));
-        Leftover.keepAll(notes, left);
+                .map(position -> LeftoverFinder.listLeftovers(position, attempts, guards.listUnprovenLosses(position, notes)))
+                .orElseGet(() -> LeftoverFinder.listWithoutPlan(attempts));
+        Leftover.saveAll(notes, leftovers);
         noteStore.save(id, notes);
         attempts.stream()
                 .filter(Attempt::isOpen)
-                .forEach(open ->
-                        store.save(id, open.ended(Attempt.Result.FAILED, List.of("Interrupted"), clock.instant())));
-        return moves.abandon(run, reason, left.stream().map(Leftover::text).toList(), by);
+                .forEach(attempt ->
+                        store.saveAttempt(id, attempt.withResult(Attempt.Result.FAILED, List.of("Interrupted"), clock.instant())));
+        return commands.abandon(run, reason, leftovers.stream().map(Leftover::text).toList(), actor);
     }
 
     /** Lists what the run has left behind. The list is empty unless the run was abandoned. */

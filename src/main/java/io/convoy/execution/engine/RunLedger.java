@@ -10,8 +10,8 @@ import io.convoy.execution.run.RunRequest;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.UpcomingStep;
 import io.convoy.execution.store.ConfirmationStore;
-import io.convoy.execution.store.FrozenPlans;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.RunPlanSource;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
@@ -30,24 +30,24 @@ public class RunLedger {
 
     private final RunStore store;
     private final ConfirmationStore confirmations;
-    private final NoteStore notes;
-    private final LookAhead lookAhead;
+    private final NoteStore noteStore;
+    private final ClaimContextReader contextReader;
     private final RunTriggers triggers;
-    private final RunGuards guards;
+    private final RunPolicies policies;
 
     public RunLedger(
             RunStore store,
             ConfirmationStore confirmations,
-            NoteStore notes,
-            FrozenPlans plans,
+            NoteStore noteStore,
+            RunPlanSource plans,
             RunTriggers triggers,
-            RunGuards guards) {
+            RunPolicies policies) {
         this.store = store;
         this.confirmations = confirmations;
-        this.notes = notes;
-        this.lookAhead = new LookAhead(store, plans, guards);
+        this.noteStore = noteStore;
+        this.contextReader = new ClaimContextReader(store, plans, policies);
         this.triggers = triggers;
-        this.guards = guards;
+        this.policies = policies;
     }
 
     /**
@@ -61,25 +61,25 @@ public class RunLedger {
         }
         Run run = store.findRun(trigger.run()).orElseThrow();
         Optional<RunRequest> request = store.takeRequest(run.id());
-        boolean isToGoOn = request.isPresent() || run.state().isDriven();
-        Optional<Prospect> prospect =
-                isToGoOn && !run.state().isFinal() ? lookAhead.of(run, request.isPresent(), now) : Optional.empty();
-        return carryOut(Claim.decide(run, request, prospect, now), run, now);
+        boolean shouldProceed = request.isPresent() || run.state().isDriven();
+        Optional<ClaimContext> context =
+                shouldProceed && !run.state().isFinal() ? contextReader.read(run, request.isPresent(), now) : Optional.empty();
+        return applyDecision(ClaimDecision.decide(run, request, context, now), run, now);
     }
 
-    private Optional<ClaimedStep> carryOut(Claim claim, Run run, Instant now) {
-        if (claim instanceof Claim.Call call) {
-            return Optional.of(begin(run, call.prospect(), now));
+    private Optional<ClaimedStep> applyDecision(ClaimDecision decision, Run run, Instant now) {
+        if (decision instanceof ClaimDecision.CallHandler call) {
+            return Optional.of(beginAttempt(run, call.context(), now));
         }
-        if (claim instanceof Claim.Tell told) {
-            guards.tell(run, told.changes());
-            move(run, told.next(), Actor.CONVOY, now);
-        } else if (claim instanceof Claim.Move move) {
-            move(run, move.next(), move.by(), now);
-        } else if (claim instanceof Claim.Withhold withheld) {
-            hold(run, withheld.next(), now);
-        } else if (claim instanceof Claim.Refuse refused) {
-            guards.audit(refused.by(), "run.rollback-refused", run, refused.why());
+        if (decision instanceof ClaimDecision.ReportDrift report) {
+            policies.reportDrift(run, report.drift());
+            changeState(run, report.nextState(), Actor.CONVOY, now);
+        } else if (decision instanceof ClaimDecision.ChangeState change) {
+            changeState(run, change.nextState(), change.actor(), now);
+        } else if (decision instanceof ClaimDecision.Withhold withhold) {
+            withhold(run, withhold.nextState(), now);
+        } else if (decision instanceof ClaimDecision.RejectRequest rejection) {
+            policies.recordAudit(rejection.actor(), "run.rollback-refused", run, rejection.reason());
             triggers.schedule(run.id(), now);
         } else {
             triggers.suspend(run.id());
@@ -88,83 +88,83 @@ public class RunLedger {
     }
 
     /** Makes the run wait. Its state is written only when the reason changes, not on every poll. */
-    private void hold(Run run, RunState.Waiting next, Instant now) {
-        if (!run.state().reason().equals(next.reason())) {
-            store.write(run, next, now);
+    private void withhold(Run run, RunState.Waiting nextState, Instant now) {
+        if (!run.state().reason().equals(nextState.reason())) {
+            store.writeState(run, nextState, now);
         }
-        triggers.schedule(run.id(), next.until());
+        triggers.schedule(run.id(), nextState.until());
     }
 
-    private ClaimedStep begin(Run run, Prospect seen, Instant now) {
-        Run present = store.write(run, Claim.position(run).goesOn(), now);
-        UpcomingStep ahead = seen.ahead();
-        PlannedStep planned = ahead.planned();
-        Attempt attempt = seen.attempt(present.epoch(), now);
-        store.save(run.id(), attempt);
-        if (seen.beginsTheRun()) {
-            guards.audit(run.startedBy(), "run.started", run, "Plan revision " + run.planRevision());
+    private ClaimedStep beginAttempt(Run run, ClaimContext context, Instant now) {
+        Run claimedRun = store.writeState(run, ClaimDecision.activeState(run).resume(), now);
+        UpcomingStep upcomingStep = context.upcomingStep();
+        PlannedStep plannedStep = upcomingStep.planned();
+        Attempt attempt = context.currentOrNextAttempt(claimedRun.epoch(), now);
+        store.saveAttempt(run.id(), attempt);
+        if (context.isFirstAttemptOfRun()) {
+            policies.recordAudit(run.startedBy(), "run.started", run, "Plan revision " + run.planRevision());
         }
-        if (!ahead.begun()) {
-            guards.audit(Actor.CONVOY, "step.begun", run, begun(ahead, attempt));
+        if (!upcomingStep.begun()) {
+            policies.recordAudit(Actor.CONVOY, "step.begun", run, stepBegunDetails(upcomingStep, attempt));
         }
-        Optional<String> answer =
-                confirmations.commentOf(new ConfirmationStore.Asked(run.id(), planned.id(), ahead.direction()));
-        JsonMemory memory = store.memory(run.id(), planned.id(), ahead.direction());
-        JsonNotes kept = notes.open(run.id());
+        Optional<String> confirmation =
+                confirmations.findComment(new ConfirmationStore.GateId(run.id(), plannedStep.id(), upcomingStep.direction()));
+        JsonStepMemory memory = store.loadMemory(run.id(), plannedStep.id(), upcomingStep.direction());
+        JsonNotes runNotes = noteStore.open(run.id());
         Optional<StepOverride> override =
-                StepOverride.find(kept, planned.id(), ahead.direction().name());
+                StepOverride.find(runNotes, plannedStep.id(), upcomingStep.direction().name());
         return new ClaimedStep(
-                present, seen.plan(), planned, ahead.direction(), attempt, memory, kept, answer, override);
+                claimedRun, context.plan(), plannedStep, upcomingStep.direction(), attempt, memory, runNotes, confirmation, override);
     }
 
-    private static Map<String, ?> begun(UpcomingStep ahead, Attempt attempt) {
-        PlannedStep planned = ahead.planned();
+    private static Map<String, ?> stepBegunDetails(UpcomingStep upcomingStep, Attempt attempt) {
+        PlannedStep plannedStep = upcomingStep.planned();
         return Map.of(
-                "step", planned.id().value(),
+                "step", plannedStep.id().value(),
                 "direction", attempt.direction().name(),
                 "attempt", attempt.number(),
-                "interruptible", planned.apply().canBeInterrupted(),
-                "passesReturn", ahead.passesReturn(),
-                "expected", planned.expected().toSeconds(),
-                "longest", ahead.longest().toSeconds());
+                "interruptible", plannedStep.apply().canBeInterrupted(),
+                "passesReturn", upcomingStep.passesPointOfNoReturn(),
+                "expected", plannedStep.expected().toSeconds(),
+                "longest", upcomingStep.longest().toSeconds());
     }
 
     /** Stores the outcome of a handler call and schedules the next poll. */
     @Transactional
-    public void settle(ClaimedStep work, Outcome outcome, Instant now) {
-        Settlement settlement = Settlement.of(work, outcome, guards.retryPolicy(), now);
-        arrange(work.run().id(), settlement.state(), now);
-        store.write(work.run(), settlement.state(), now);
-        remember(work, outcome);
-        notes.save(work.run().id(), work.notes());
-        store.save(work.run().id(), settlement.attempt());
+    public void settle(ClaimedStep claimedStep, Outcome outcome, Instant now) {
+        Settlement settlement = Settlement.of(claimedStep, outcome, policies.retryPolicy(), now);
+        scheduleNextPoll(claimedStep.run().id(), settlement.state(), now);
+        store.writeState(claimedStep.run(), settlement.state(), now);
+        saveStepMemory(claimedStep, outcome);
+        noteStore.save(claimedStep.run().id(), claimedStep.notes());
+        store.saveAttempt(claimedStep.run().id(), settlement.attempt());
         if (settlement.state() instanceof RunState.Succeeded) {
-            guards.announceSuccess(work.run(), work.plan());
+            policies.announceSuccess(claimedStep.run(), claimedStep.plan());
         }
         settlement
-                .noteworthy()
-                .ifPresent(act -> guards.audit(
+                .auditAction()
+                .ifPresent(action -> policies.recordAudit(
                         Actor.CONVOY,
-                        act,
-                        work.run(),
+                        action,
+                        claimedStep.run(),
                         Map.of(
                                 "step",
-                                work.planned().id().value(),
+                                claimedStep.plannedStep().id().value(),
                                 "notes",
                                 settlement.attempt().notes())));
     }
 
     /** Stores the step memory if it has changed, and deletes it when the step is done. */
-    private void remember(ClaimedStep work, Outcome outcome) {
-        Optional<String> kept = outcome instanceof Outcome.Done
+    private void saveStepMemory(ClaimedStep claimedStep, Outcome outcome) {
+        Optional<String> memoryJson = outcome instanceof Outcome.Done
                 ? Optional.empty()
-                : work.memory().after();
-        if (!kept.equals(work.memory().before())) {
-            store.remember(work.run().id(), work.planned().id(), work.direction(), kept);
+                : claimedStep.memory().currentJson();
+        if (!memoryJson.equals(claimedStep.memory().initialJson())) {
+            store.saveMemory(claimedStep.run().id(), claimedStep.plannedStep().id(), claimedStep.direction(), memoryJson);
         }
     }
 
-    private void arrange(RunId id, RunState state, Instant now) {
+    private void scheduleNextPoll(RunId id, RunState state, Instant now) {
         if (state.isFinal()) {
             triggers.remove(id);
         } else if (state instanceof RunState.Waiting waiting) {
@@ -176,9 +176,9 @@ public class RunLedger {
         }
     }
 
-    private void move(Run run, RunState next, Actor by, Instant now) {
-        arrange(run.id(), next, now);
-        store.write(run, next, now);
-        guards.audit(by, "run." + next.word().toLowerCase(java.util.Locale.ROOT), run, next.reason());
+    private void changeState(Run run, RunState nextState, Actor actor, Instant now) {
+        scheduleNextPoll(run.id(), nextState, now);
+        store.writeState(run, nextState, now);
+        policies.recordAudit(actor, "run." + nextState.word().toLowerCase(java.util.Locale.ROOT), run, nextState.reason());
     }
 }

@@ -18,7 +18,7 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState.Active;
-import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
@@ -43,23 +43,23 @@ public class RunOverrides {
 
     private final RunStore store;
     private final NoteStore noteStore;
-    private final FrozenPlans plans;
+    private final RunPlanSource plans;
     private final DeletionGuards guards;
-    private final RunMoves moves;
+    private final RunCommands commands;
     private final Clock clock;
 
     public RunOverrides(
             RunStore store,
             NoteStore noteStore,
-            FrozenPlans plans,
+            RunPlanSource plans,
             DeletionGuards guards,
-            RunMoves moves,
+            RunCommands commands,
             Clock clock) {
         this.store = store;
         this.noteStore = noteStore;
         this.plans = plans;
         this.guards = guards;
-        this.moves = moves;
+        this.commands = commands;
         this.clock = clock;
     }
 
@@ -68,46 +68,46 @@ public class RunOverrides {
      *
      * @param liftsGuard true if the override only accepts these losses, and Convoy then executes the step
      */
-    public record Requirement(List<StepObjection> losses, boolean liftsGuard) {}
+    public record OverrideRequirement(List<StepObjection> losses, boolean liftsGuard) {}
 
     /**
      * Marks the current step, or its undo, as done by hand. If a guard objects, this accepts the named losses instead.
      * The next poll applies the override, after checking holds and guards again.
      */
     @Transactional
-    public Run override(RunId id, StepId step, Set<String> lose, String reason, Actor by) {
+    public Run overrideStep(RunId id, StepId step, Set<String> acceptedLosses, String reason, Actor actor) {
         Run run = lockActive(id);
-        Position position = Position.of(run, plans.planOf(run));
-        refuseUnlessOverridable(run, position, step);
+        Position position = Position.of(run, plans.requirePlan(run));
+        requireOverridable(run, position, step);
         JsonNotes notes = noteStore.open(id);
-        Requirement required = findRequirement(position, notes);
-        refuseUnlessNamed(run, step, required.losses(), lose);
-        required.losses().forEach(loss -> Waiver.keep(notes, new Waiver(loss, reason, by.name(), clock.instant())));
-        if (!required.liftsGuard()) {
-            new StepOverride(reason, by.name(), false)
-                    .keep(notes, step, position.direction().name());
+        OverrideRequirement requirement = findRequirement(position, notes);
+        requireLossesNamed(run, step, requirement.losses(), acceptedLosses);
+        requirement.losses().forEach(loss -> Waiver.save(notes, new Waiver(loss, reason, actor.name(), clock.instant())));
+        if (!requirement.liftsGuard()) {
+            new StepOverride(reason, actor.name(), false)
+                    .save(notes, step, position.direction().name());
         }
         noteStore.save(id, notes);
-        return moves.decide(
+        return commands.recordDecision(
                 run,
-                required.liftsGuard() ? "step.loss-accepted" : "step.overridden",
-                details(position, required.losses(), reason),
-                by);
+                requirement.liftsGuard() ? "step.loss-accepted" : "step.overridden",
+                auditDetails(position, requirement.losses(), reason),
+                actor);
     }
 
     /** Excludes clients, groups or tables to which the current step objects from the run's checks. */
     @Transactional
-    public Run waive(RunId id, Set<String> names, String reason, Actor by) {
+    public Run waiveObjections(RunId id, Set<String> names, String reason, Actor actor) {
         Run run = lockActive(id);
-        Position position = Position.of(run, plans.planOf(run));
+        Position position = Position.of(run, plans.requirePlan(run));
         List<StepObjection> waivable = listWaivable(id, position);
-        List<String> unknown = names.stream()
+        List<String> unknownNames = names.stream()
                 .filter(name -> !namesOf(waivable).contains(name))
                 .sorted()
                 .toList();
-        if (!unknown.isEmpty()) {
-            throw Refusal.conflict("Step " + currentId(position) + " has no objection that can be waived by the name "
-                    + String.join(", ", unknown) + ". "
+        if (!unknownNames.isEmpty()) {
+            throw Refusal.conflict("Step " + currentStepId(position) + " has no objection that can be waived by the name "
+                    + String.join(", ", unknownNames) + ". "
                     + (waivable.isEmpty()
                             ? "To waive in advance, use target.waivers in the inventory"
                             : "It objects to " + String.join(", ", namesOf(waivable))));
@@ -116,15 +116,15 @@ public class RunOverrides {
                 .filter(objection -> names.contains(objection.name()))
                 .toList();
         JsonNotes notes = noteStore.open(id);
-        waived.forEach(objection -> Waiver.keep(notes, new Waiver(objection, reason, by.name(), clock.instant())));
+        waived.forEach(objection -> Waiver.save(notes, new Waiver(objection, reason, actor.name(), clock.instant())));
         noteStore.save(id, notes);
-        return moves.decide(run, "step.waived", details(position, waived, reason), by);
+        return commands.recordDecision(run, "step.waived", auditDetails(position, waived, reason), actor);
     }
 
     /** Returns what an override of the run's current step must name, or empty if there is no step to override. */
     @Transactional
-    public Optional<Requirement> findRequirement(Run run) {
-        return plans.ifReadable(run)
+    public Optional<OverrideRequirement> findRequirement(Run run) {
+        return plans.findReadablePlan(run)
                 .filter(plan -> run.state() instanceof Active)
                 .map(plan -> Position.of(run, plan))
                 .filter(position -> position.findCurrentStep()
@@ -133,16 +133,16 @@ public class RunOverrides {
                 .map(position -> findRequirement(position, noteStore.open(run.id())));
     }
 
-    private Requirement findRequirement(Position position, RunNotes notes) {
+    private OverrideRequirement findRequirement(Position position, RunNotes notes) {
         Step step = position.findCurrentStep().orElseThrow();
-        List<StepObjection> guarded = guards.listUnacceptedLosses(step, position, notes);
-        return guarded.isEmpty()
-                ? new Requirement(UnrepeatedChecks.findRisk(step).stream().toList(), false)
-                : new Requirement(guarded, true);
+        List<StepObjection> guardedLosses = guards.listUnacceptedLosses(step, position, notes);
+        return guardedLosses.isEmpty()
+                ? new OverrideRequirement(UnrepeatedChecks.findRisk(step).stream().toList(), false)
+                : new OverrideRequirement(guardedLosses, true);
     }
 
     private List<StepObjection> listWaivable(RunId id, Position position) {
-        return store.attempts(id, currentId(position), position.direction()).stream()
+        return store.listAttempts(id, currentStepId(position), position.direction()).stream()
                 .reduce((earlier, later) -> later)
                 .flatMap(Attempt::progress)
                 .flatMap(Progress::request)
@@ -154,19 +154,19 @@ public class RunOverrides {
     }
 
     private Run lockActive(RunId id) {
-        Run run = moves.lock(id);
+        Run run = commands.lockAndRead(id);
         if (!(run.state() instanceof Active)) {
             throw Refusal.conflict("Run " + id + " is " + run.state().word() + " and has no current step");
         }
         return run;
     }
 
-    private static void refuseUnlessOverridable(Run run, Position position, StepId step) {
-        if (position.plan().steps().stream().noneMatch(planned -> planned.id().equals(step))) {
+    private static void requireOverridable(Run run, Position position, StepId step) {
+        if (position.plan().steps().stream().noneMatch(plannedStep -> plannedStep.id().equals(step))) {
             throw Refusal.notFound("Run " + run.id() + " has no step " + step);
         }
-        if (!currentId(position).equals(step)) {
-            throw Refusal.conflict("Only the current step can be overridden, which is " + currentId(position));
+        if (!currentStepId(position).equals(step)) {
+            throw Refusal.conflict("Only the current step can be overridden, which is " + currentStepId(position));
         }
         Step current = position.findCurrentStep()
                 .orElseThrow(() -> Refusal.conflict("Step " + step + " has no undo to override"));
@@ -176,8 +176,8 @@ public class RunOverrides {
         }
     }
 
-    private static void refuseUnlessNamed(Run run, StepId step, List<StepObjection> losses, Set<String> named) {
-        if (namesOf(losses).equals(named)) {
+    private static void requireLossesNamed(Run run, StepId step, List<StepObjection> losses, Set<String> acceptedLosses) {
+        if (namesOf(losses).equals(acceptedLosses)) {
             return;
         }
         if (losses.isEmpty()) {
@@ -192,10 +192,10 @@ public class RunOverrides {
                         .toList());
     }
 
-    private static Map<String, ?> details(Position position, List<StepObjection> overruled, String reason) {
+    private static Map<String, ?> auditDetails(Position position, List<StepObjection> overruled, String reason) {
         return Map.of(
                 "step",
-                currentId(position).value(),
+                currentStepId(position).value(),
                 "direction",
                 position.direction().name(),
                 "reason",
@@ -210,7 +210,7 @@ public class RunOverrides {
         return objections.stream().map(StepObjection::name).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static StepId currentId(Position position) {
+    private static StepId currentStepId(Position position) {
         return position.plan().steps().get(position.step()).id();
     }
 }

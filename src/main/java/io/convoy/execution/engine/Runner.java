@@ -7,9 +7,9 @@ import io.convoy.execution.guard.StepPrecondition;
 import io.convoy.execution.notes.StepOverride;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
-import io.convoy.execution.run.StaleEpoch;
+import io.convoy.execution.run.StaleEpochException;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.run.UntilAPersonHelps;
+import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
@@ -38,20 +38,20 @@ public class Runner {
 
     private static final Logger LOG = Logger.getLogger(Runner.class);
 
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(15);
+    private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(15);
 
     private final RunLedger ledger;
-    private final StepHandlers handlers;
+    private final StepHandlerRegistry handlers;
     private final List<StepPrecondition> preconditions;
     private final DeletionGuards guards;
     private final RunWatchers watchers;
     private final InventoryStore inventory;
-    private final StepLog log = new StepLog();
+    private final StepLog stepLog = new StepLog();
     private final Clock clock;
 
     public Runner(
             RunLedger ledger,
-            StepHandlers handlers,
+            StepHandlerRegistry handlers,
             @All List<StepPrecondition> preconditions,
             DeletionGuards guards,
             RunWatchers watchers,
@@ -66,17 +66,17 @@ public class Runner {
         this.clock = clock;
     }
 
-    public void advance(FiredTrigger trigger) {
+    public void poll(FiredTrigger trigger) {
         try {
             Optional<ClaimedStep> claimed = ledger.claim(trigger, clock.instant());
             if (claimed.isPresent()) {
-                ClaimedStep work = claimed.get();
-                Outcome outcome = call(work);
+                ClaimedStep claimedStep = claimed.get();
+                Outcome outcome = callHandler(claimedStep);
                 Instant now = clock.instant();
-                ledger.settle(work, outcome, now);
-                log.tell(work, outcome, now);
+                ledger.settle(claimedStep, outcome, now);
+                stepLog.logOutcome(claimedStep, outcome, now);
             }
-        } catch (StaleEpoch e) {
+        } catch (StaleEpochException e) {
             LOG.infof("%s", e.getMessage());
         }
     }
@@ -85,17 +85,17 @@ public class Runner {
      * Calls the handler and turns any exception into an outcome, so that it fails the poll and not the run. Only
      * failures of Convoy's own database are rethrown: they do not count against the step, and the poll is repeated.
      */
-    private Outcome call(ClaimedStep work) {
+    private Outcome callHandler(ClaimedStep claimedStep) {
         try {
-            StepContext context = context(work);
-            Position position = Position.of(work.run(), work.plan());
+            StepContext context = createContext(claimedStep);
+            Position position = Position.of(claimedStep.run(), claimedStep.plan());
             Outcome outcome = preconditions.stream()
-                    .filter(precondition -> work.override().isEmpty())
+                    .filter(precondition -> claimedStep.override().isEmpty())
                     .flatMap(precondition -> precondition.check(position, context).stream())
                     .findFirst()
-                    .or(() -> guards.check(work.step(), position, context))
-                    .or(() -> work.override().map(override -> apply(override, work)))
-                    .orElseGet(() -> handlers.advance(work.step(), context, work.memory()));
+                    .or(() -> guards.check(claimedStep.step(), position, context))
+                    .or(() -> claimedStep.override().map(override -> applyOverride(override, claimedStep)))
+                    .orElseGet(() -> handlers.advance(claimedStep.step(), context, claimedStep.memory()));
             return watchers.addWarnings(outcome, position, context);
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
@@ -104,22 +104,22 @@ public class Runner {
             LOG.debugf(
                     e,
                     "Step %s of run %s threw",
-                    work.planned().id(),
-                    work.run().id());
-            return e instanceof UntilAPersonHelps
-                    ? new Outcome.Blocked(String.valueOf(e.getMessage()), ASK_AGAIN)
-                    : new Outcome.LookFailed(described(e));
+                    claimedStep.plannedStep().id(),
+                    claimedStep.run().id());
+            return e instanceof RequiresOperatorAction
+                    ? new Outcome.Blocked(String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL)
+                    : new Outcome.PollFailed(describeException(e));
         }
     }
 
-    private static Outcome apply(StepOverride override, ClaimedStep work) {
+    private static Outcome applyOverride(StepOverride override, ClaimedStep claimedStep) {
         new StepOverride(override.reason(), override.by(), true)
-                .keep(work.notes(), work.planned().id(), work.direction().name());
+                .save(claimedStep.notes(), claimedStep.plannedStep().id(), claimedStep.direction().name());
         return Outcome.done(
                 "Marked as done by hand by " + override.by() + ", and not checked by Convoy: " + override.reason());
     }
 
-    private static String described(RuntimeException e) {
+    private static String describeException(RuntimeException e) {
         String message = String.valueOf(e.getMessage());
         return e.getCause() == null
                         || message.contains(String.valueOf(e.getCause().getMessage()))
@@ -127,20 +127,20 @@ public class Runner {
                 : message + " (" + e.getCause() + ")";
     }
 
-    private StepContext context(ClaimedStep work) {
+    private StepContext createContext(ClaimedStep claimedStep) {
         Cluster cluster = inventory
-                .find(work.run().cluster())
+                .find(claimedStep.run().cluster())
                 .orElseThrow(() -> new IllegalStateException(
-                        "Cluster " + work.run().cluster() + " is no longer in the inventory; import it again"));
+                        "Cluster " + claimedStep.run().cluster() + " is no longer in the inventory; import it again"));
         return new StepContext(
-                work.run().id(),
-                work.planned().id(),
-                work.direction(),
+                claimedStep.run().id(),
+                claimedStep.plannedStep().id(),
+                claimedStep.direction(),
                 cluster,
-                work.attempt().number(),
+                claimedStep.attempt().number(),
                 clock.instant(),
-                work.attempt().startedAt(),
-                work.confirmation(),
-                work.notes());
+                claimedStep.attempt().startedAt(),
+                claimedStep.confirmation(),
+                claimedStep.notes());
     }
 }

@@ -10,7 +10,7 @@ import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.RetryPolicy;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Active;
-import io.convoy.execution.run.Setbacks;
+import io.convoy.execution.run.FailureCounters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,130 +23,130 @@ import java.util.OptionalDouble;
  *
  * @param auditAction the action to write to the audit log; empty if the poll has nothing to record
  */
-public record Settlement(RunState state, Attempt attempt, Optional<String> noteworthy) {
+public record Settlement(RunState state, Attempt attempt, Optional<String> auditAction) {
 
-    public static Settlement of(ClaimedStep work, Outcome outcome, RetryPolicy policy, Instant now) {
+    public static Settlement of(ClaimedStep claimedStep, Outcome outcome, RetryPolicy policy, Instant now) {
         if (outcome instanceof Outcome.Done done) {
-            return done(work, done, now);
+            return settleDone(claimedStep, done, now);
         }
         if (outcome instanceof Outcome.Waiting waiting) {
-            return waiting(work, waiting, now);
+            return settleWaiting(claimedStep, waiting, now);
         }
         if (outcome instanceof Outcome.Blocked blocked) {
             OperatorRequest correction = new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of());
             return awaitOperator(
-                    work, Progress.unmeasured(blocked.reason()).awaiting(correction), blocked.checkAgainAfter(), now);
+                    claimedStep, Progress.unmeasured(blocked.reason()).withRequest(correction), blocked.checkAgainAfter(), now);
         }
-        if (outcome instanceof Outcome.NeedsOperator needs) {
-            return awaitOperator(work, needs.progress().awaiting(needs.request()), needs.checkAgainAfter(), now);
+        if (outcome instanceof Outcome.NeedsOperator needsOperator) {
+            return awaitOperator(claimedStep, needsOperator.progress().withRequest(needsOperator.request()), needsOperator.checkAgainAfter(), now);
         }
-        if (outcome instanceof Outcome.LookFailed lost) {
-            return lookFailed(work, lost.reason(), policy, now);
+        if (outcome instanceof Outcome.PollFailed pollFailure) {
+            return settlePollFailure(claimedStep, pollFailure.reason(), policy, now);
         }
-        return failed(work, (Outcome.Failed) outcome, policy, now);
+        return settleFailure(claimedStep, (Outcome.Failed) outcome, policy, now);
     }
 
     private static Settlement awaitOperator(
-            ClaimedStep work, Progress progress, Duration checkAgainAfter, Instant now) {
-        Attempt attempt = work.attempt().progressed(progress, now);
+            ClaimedStep claimedStep, Progress progress, Duration checkAgainAfter, Instant now) {
+        Attempt attempt = claimedStep.attempt().withProgress(progress, now);
         return new Settlement(
-                at(work).waits(now.plus(checkAgainAfter), progress.detail()),
-                attempt.with(attempt.setbacks().restartClock(now)),
+                activeState(claimedStep).waits(now.plus(checkAgainAfter), progress.detail()),
+                attempt.withFailureCounters(attempt.setbacks().restartClock(now)),
                 Optional.empty());
     }
 
-    private static Settlement done(ClaimedStep work, Outcome.Done done, Instant now) {
-        RunState next = at(work).stepCompleted(work.plan().steps().size());
-        Attempt attempt = work.attempt().ended(Result.DONE, done.evidence(), now);
-        String act = work.direction() == RunState.Direction.FORWARD ? "step.done" : "step.undone";
-        return new Settlement(next, attempt, Optional.of(next.isFinal() ? act + ".last" : act));
+    private static Settlement settleDone(ClaimedStep claimedStep, Outcome.Done done, Instant now) {
+        RunState nextState = activeState(claimedStep).stepCompleted(claimedStep.plan().steps().size());
+        Attempt attempt = claimedStep.attempt().withResult(Result.DONE, done.evidence(), now);
+        String action = claimedStep.direction() == RunState.Direction.FORWARD ? "step.done" : "step.undone";
+        return new Settlement(nextState, attempt, Optional.of(nextState.isFinal() ? action + ".last" : action));
     }
 
-    private static Settlement waiting(ClaimedStep work, Outcome.Waiting waiting, Instant now) {
-        Attempt attempt = work.attempt().progressed(waiting.progress(), now);
-        Duration taken = Duration.between(attempt.setbacks().countedFrom(attempt.startedAt()), now);
-        boolean late = taken.compareTo(work.planned().limit()) > 0;
-        Optional<Duration> left = late ? OwnPace.left(work.planned(), attempt, now) : Optional.empty();
-        if (late && left.isEmpty()) {
-            String reason = "Step " + work.planned().id() + " has taken " + DurationText.format(taken) + "; its limit is "
-                    + DurationText.format(work.planned().limit()) + ". The operation continues on the cluster. Last seen: "
+    private static Settlement settleWaiting(ClaimedStep claimedStep, Outcome.Waiting waiting, Instant now) {
+        Attempt attempt = claimedStep.attempt().withProgress(waiting.progress(), now);
+        Duration elapsed = Duration.between(attempt.setbacks().timeLimitStart(attempt.startedAt()), now);
+        boolean isOverdue = elapsed.compareTo(claimedStep.plannedStep().limit()) > 0;
+        Optional<Duration> remaining = isOverdue ? RemainingTimeEstimate.estimate(claimedStep.plannedStep(), attempt, now) : Optional.empty();
+        if (isOverdue && remaining.isEmpty()) {
+            String reason = "Step " + claimedStep.plannedStep().id() + " has taken " + DurationText.format(elapsed) + "; its limit is "
+                    + DurationText.format(claimedStep.plannedStep().limit()) + ". The operation continues on the cluster. Last seen: "
                     + waiting.progress().detail() + ". Retry to keep watching, or roll back";
-            Attempt ended = attempt.with(Setbacks.NONE).ended(Result.FAILED, List.of(reason), now);
-            return new Settlement(at(work).gaveUp(reason), ended, Optional.of("step.limit"));
+            Attempt failedAttempt = attempt.withFailureCounters(FailureCounters.NONE).withResult(Result.FAILED, List.of(reason), now);
+            return new Settlement(activeState(claimedStep).needsAttention(reason), failedAttempt, Optional.of("step.limit"));
         }
-        Instant until = now.plus(waiting.checkAgainAfter());
+        Instant nextPollAt = now.plus(waiting.checkAgainAfter());
         String detail = waiting.progress().detail()
-                + left.map(more -> "; " + OwnPace.words(more)).orElse("");
-        return Stall.of(work.planned(), attempt, now)
-                .map(still -> stalled(work, attempt, until, detail, still))
-                .orElseGet(() -> new Settlement(at(work).waits(until, detail), attempt, Optional.empty()));
+                + remaining.map(remainingTime -> "; " + RemainingTimeEstimate.describe(remainingTime)).orElse("");
+        return StallDetector.findStallDuration(claimedStep.plannedStep(), attempt, now)
+                .map(stalledFor -> settleStalled(claimedStep, attempt, nextPollAt, detail, stalledFor))
+                .orElseGet(() -> new Settlement(activeState(claimedStep).waits(nextPollAt, detail), attempt, Optional.empty()));
     }
 
     /** Keeps polling a stalled step, and reports the stall only once. */
-    private static Settlement stalled(ClaimedStep work, Attempt attempt, Instant until, String detail, Duration still) {
-        String reason = "No progress for " + DurationText.format(still.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
-        Optional<String> told = attempt.stalled() ? Optional.empty() : Optional.of("step.stalled");
-        return new Settlement(at(work).waits(until, reason), attempt.stalling(), told);
+    private static Settlement settleStalled(ClaimedStep claimedStep, Attempt attempt, Instant nextPollAt, String detail, Duration stalledFor) {
+        String reason = "No progress for " + DurationText.format(stalledFor.truncatedTo(ChronoUnit.MINUTES)) + ": " + detail;
+        Optional<String> auditAction = attempt.stalled() ? Optional.empty() : Optional.of("step.stalled");
+        return new Settlement(activeState(claimedStep).waits(nextPollAt, reason), attempt.markStalled(), auditAction);
     }
 
-    private static Settlement lookFailed(ClaimedStep work, String reason, RetryPolicy policy, Instant now) {
-        Setbacks setbacks = work.attempt().setbacks().lookFailed();
-        return policy.after(setbacks.looks())
-                .map(pause -> new Settlement(
-                        at(work).waits(now.plus(pause), reason + again(pause, setbacks.looks(), policy)),
-                        work.attempt().with(setbacks),
+    private static Settlement settlePollFailure(ClaimedStep claimedStep, String reason, RetryPolicy policy, Instant now) {
+        FailureCounters failureCounters = claimedStep.attempt().setbacks().withFailedPoll();
+        return policy.delayAfter(failureCounters.looks())
+                .map(delay -> new Settlement(
+                        activeState(claimedStep).waits(now.plus(delay), reason + describeRetry(delay, failureCounters.looks(), policy)),
+                        claimedStep.attempt().withFailureCounters(failureCounters),
                         Optional.empty()))
-                .orElseGet(() -> gaveUp(work, reason, now));
+                .orElseGet(() -> giveUp(claimedStep, reason, now));
     }
 
-    private static Settlement failed(ClaimedStep work, Outcome.Failed failed, RetryPolicy policy, Instant now) {
-        Attempt attempt = work.attempt();
-        Setbacks setbacks = attempt.setbacks().attemptFailed(fraction(attempt), remembered(work), attempt.startedAt());
-        boolean mayGoOn = failed.retryable() && hasTimeLeft(work, setbacks, now);
-        Optional<Duration> backoff = mayGoOn ? policy.after(setbacks.attempts()) : Optional.empty();
-        return backoff.map(pause -> new Settlement(
-                        at(work).waits(
-                                        now.plus(pause),
+    private static Settlement settleFailure(ClaimedStep claimedStep, Outcome.Failed failed, RetryPolicy policy, Instant now) {
+        Attempt attempt = claimedStep.attempt();
+        FailureCounters failureCounters = attempt.setbacks().withFailedAttempt(progressFraction(attempt), memoryDigest(claimedStep), attempt.startedAt());
+        boolean mayRetry = failed.retryable() && hasTimeLeft(claimedStep, failureCounters, now);
+        Optional<Duration> backoff = mayRetry ? policy.delayAfter(failureCounters.attempts()) : Optional.empty();
+        return backoff.map(delay -> new Settlement(
+                        activeState(claimedStep).waits(
+                                        now.plus(delay),
                                         "Attempt " + attempt.number() + " failed: " + failed.reason()
-                                                + again(pause, setbacks.attempts(), policy)),
-                        attempt.with(setbacks).ended(Result.FAILED, List.of(failed.reason()), now),
+                                                + describeRetry(delay, failureCounters.attempts(), policy)),
+                        attempt.withFailureCounters(failureCounters).withResult(Result.FAILED, List.of(failed.reason()), now),
                         Optional.of("step.failed")))
-                .orElseGet(() -> gaveUp(work, failed.reason(), now));
+                .orElseGet(() -> giveUp(claimedStep, failed.reason(), now));
     }
 
     /**
      * Returns whether a retry is within the step's time limit. Without this limit, a step with unmeasured progress
      * whose memory changes on every attempt would be retried forever.
      */
-    private static boolean hasTimeLeft(ClaimedStep work, Setbacks setbacks, Instant now) {
-        Instant begun = setbacks.countedFrom(work.attempt().startedAt());
-        return setbacks.furthest().isPresent()
-                || Duration.between(begun, now).compareTo(work.planned().limit()) <= 0;
+    private static boolean hasTimeLeft(ClaimedStep claimedStep, FailureCounters failureCounters, Instant now) {
+        Instant startedAt = failureCounters.timeLimitStart(claimedStep.attempt().startedAt());
+        return failureCounters.furthest().isPresent()
+                || Duration.between(startedAt, now).compareTo(claimedStep.plannedStep().limit()) <= 0;
     }
 
     /**
      * Stops the run for an operator's attention. The failure counters are reset, so that a retry gets the full number
      * of attempts.
      */
-    private static Settlement gaveUp(ClaimedStep work, String reason, Instant now) {
-        Attempt attempt = work.attempt().with(Setbacks.NONE).ended(Result.FAILED, List.of(reason), now);
-        return new Settlement(at(work).gaveUp(reason), attempt, Optional.of("step.gave-up"));
+    private static Settlement giveUp(ClaimedStep claimedStep, String reason, Instant now) {
+        Attempt attempt = claimedStep.attempt().withFailureCounters(FailureCounters.NONE).withResult(Result.FAILED, List.of(reason), now);
+        return new Settlement(activeState(claimedStep).needsAttention(reason), attempt, Optional.of("step.gave-up"));
     }
 
-    private static String again(Duration pause, int failures, RetryPolicy policy) {
-        return "; next try in " + pause.toSeconds() + " s (attempt " + (failures + 1) + " of " + policy.attempts()
+    private static String describeRetry(Duration delay, int failures, RetryPolicy policy) {
+        return "; next try in " + delay.toSeconds() + " s (attempt " + (failures + 1) + " of " + policy.maxAttempts()
                 + ")";
     }
 
-    private static OptionalDouble fraction(Attempt attempt) {
+    private static OptionalDouble progressFraction(Attempt attempt) {
         return attempt.progress().map(Progress::fraction).orElse(OptionalDouble.empty());
     }
 
-    private static String remembered(ClaimedStep work) {
-        return work.memory().after().map(memory -> Digest.of(memory).brief()).orElse("");
+    private static String memoryDigest(ClaimedStep claimedStep) {
+        return claimedStep.memory().currentJson().map(memory -> Digest.of(memory).brief()).orElse("");
     }
 
-    private static Active at(ClaimedStep work) {
-        return (Active) work.run().state();
+    private static Active activeState(ClaimedStep claimedStep) {
+        return (Active) claimedStep.run().state();
     }
 }

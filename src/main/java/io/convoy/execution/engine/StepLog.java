@@ -14,60 +14,60 @@ final class StepLog {
 
     private static final Logger LOG = Logger.getLogger(StepLog.class);
 
-    private final Map<RunId, LongWait> waits = new ConcurrentHashMap<>();
+    private final Map<RunId, WaitLogBackoff> backoffs = new ConcurrentHashMap<>();
 
-    void tell(ClaimedStep work, Outcome outcome, Instant now) {
+    void logOutcome(ClaimedStep claimedStep, Outcome outcome, Instant now) {
         if (outcome instanceof Outcome.Waiting waiting) {
-            goesOn(work, waiting.progress().detail(), now);
+            logWaitIfDue(claimedStep, waiting.progress().detail(), now);
         } else if (outcome instanceof Outcome.Blocked blocked) {
-            goesOn(work, blocked.reason(), now);
-        } else if (outcome instanceof Outcome.NeedsOperator needs) {
-            goesOn(work, needs.progress().detail(), now);
-        } else if (outcome instanceof Outcome.LookFailed lost) {
+            logWaitIfDue(claimedStep, blocked.reason(), now);
+        } else if (outcome instanceof Outcome.NeedsOperator needsOperator) {
+            logWaitIfDue(claimedStep, needsOperator.progress().detail(), now);
+        } else if (outcome instanceof Outcome.PollFailed pollFailure) {
             LOG.warnf(
                     "%s: checking step %s of run %s failed: %s",
-                    work.run().cluster(), work.planned().id(), work.run().id(), firstLine(lost.reason()));
+                    claimedStep.run().cluster(), claimedStep.plannedStep().id(), claimedStep.run().id(), firstLine(pollFailure.reason()));
         } else {
-            waits.remove(work.run().id());
-            ended(work, outcome);
+            backoffs.remove(claimedStep.run().id());
+            logEnd(claimedStep, outcome);
         }
     }
 
-    private void goesOn(ClaimedStep work, String reason, Instant now) {
-        LongWait wait = waits.compute(work.run().id(), (run, known) -> of(work.attempt(), known));
-        if (wait.isToBeTold(now)) {
-            waits.put(work.run().id(), wait.told(now));
+    private void logWaitIfDue(ClaimedStep claimedStep, String reason, Instant now) {
+        WaitLogBackoff backoff = backoffs.compute(claimedStep.run().id(), (run, existing) -> backoffFor(claimedStep.attempt(), existing));
+        if (backoff.isLogDue(now)) {
+            backoffs.put(claimedStep.run().id(), backoff.afterLogging(now));
             LOG.infof(
                     "%s: step %s (%s) of run %s has been running for %d s: %s",
-                    work.run().cluster(),
-                    work.planned().id(),
-                    work.direction(),
-                    work.run().id(),
-                    wait.lasted(now).toSeconds(),
+                    claimedStep.run().cluster(),
+                    claimedStep.plannedStep().id(),
+                    claimedStep.direction(),
+                    claimedStep.run().id(),
+                    backoff.elapsed(now).toSeconds(),
                     firstLine(reason));
         }
     }
 
-    private static LongWait of(Attempt attempt, @Nullable LongWait known) {
-        return known != null && known.since().equals(attempt.startedAt()) ? known : LongWait.since(attempt.startedAt());
+    private static WaitLogBackoff backoffFor(Attempt attempt, @Nullable WaitLogBackoff existing) {
+        return existing != null && existing.startedAt().equals(attempt.startedAt()) ? existing : WaitLogBackoff.startingAt(attempt.startedAt());
     }
 
-    private static void ended(ClaimedStep work, Outcome outcome) {
+    private static void logEnd(ClaimedStep claimedStep, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
             LOG.infof(
                     "%s: step %s (%s) of run %s done: %s",
-                    work.run().cluster(),
-                    work.planned().id(),
-                    work.direction(),
-                    work.run().id(),
+                    claimedStep.run().cluster(),
+                    claimedStep.plannedStep().id(),
+                    claimedStep.direction(),
+                    claimedStep.run().id(),
                     done.evidence());
         } else if (outcome instanceof Outcome.Failed failed) {
             LOG.warnf(
                     "%s: step %s of run %s, attempt %d failed: %s",
-                    work.run().cluster(),
-                    work.planned().id(),
-                    work.run().id(),
-                    work.attempt().number(),
+                    claimedStep.run().cluster(),
+                    claimedStep.plannedStep().id(),
+                    claimedStep.run().id(),
+                    claimedStep.attempt().number(),
                     firstLine(failed.reason()));
         }
     }

@@ -37,20 +37,20 @@ public class DeletionGuards {
                 continue;
             }
             // This verdict remains stored if the guard throws or only waits.
-            keepVerdict(position, context, List.of(risk.get()));
-            Optional<Outcome> obstacle = guard.check(step, position, context);
-            if (obstacle.isPresent()) {
-                List<StepObjection> named = StepObjections.listIn(obstacle.get()).stream()
+            saveVerdict(position, context, List.of(risk.get()));
+            Optional<Outcome> blockingOutcome = guard.check(step, position, context);
+            if (blockingOutcome.isPresent()) {
+                List<StepObjection> losses = StepObjections.listIn(blockingOutcome.get()).stream()
                         .filter(StepObjection::isLoss)
                         .toList();
-                if (!named.isEmpty()) {
-                    keepVerdict(position, context, named);
+                if (!losses.isEmpty()) {
+                    saveVerdict(position, context, losses);
                 }
-                return obstacle;
+                return blockingOutcome;
             }
         }
         if (isGuarded) {
-            keepVerdict(position, context, List.of());
+            saveVerdict(position, context, List.of());
         }
         return Optional.empty();
     }
@@ -60,7 +60,7 @@ public class DeletionGuards {
      * if the step has not been polled yet.
      */
     public List<StepObjection> listUnacceptedLosses(Step step, Position position, RunNotes notes) {
-        return notes.find(GuardVerdict.key(position), GuardVerdict.class)
+        return notes.find(GuardVerdict.noteKey(position), GuardVerdict.class)
                 .map(verdict -> verdict.losses().stream())
                 .orElseGet(() -> guards.stream().flatMap(guard -> guard.findRisk(step, position).stream()))
                 .filter(loss -> !isAccepted(loss, notes))
@@ -69,7 +69,7 @@ public class DeletionGuards {
 
     /** Lists the losses to which a guard objected at the latest poll of the run's current step. */
     public List<StepObjection> listUnprovenLosses(Position position, RunNotes notes) {
-        return notes.find(GuardVerdict.key(position), GuardVerdict.class)
+        return notes.find(GuardVerdict.noteKey(position), GuardVerdict.class)
                 .map(GuardVerdict::losses)
                 .orElse(List.of());
     }
@@ -78,7 +78,7 @@ public class DeletionGuards {
         return Waiver.find(notes, StepObjection.Kind.LOSS, loss.name()).isPresent();
     }
 
-    private static void keepVerdict(Position position, StepContext context, List<StepObjection> losses) {
-        context.notes().keep(GuardVerdict.key(position), new GuardVerdict(losses));
+    private static void saveVerdict(Position position, StepContext context, List<StepObjection> losses) {
+        context.notes().put(GuardVerdict.noteKey(position), new GuardVerdict(losses));
     }
 }

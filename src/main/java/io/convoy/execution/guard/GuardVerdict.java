@@ -15,7 +15,7 @@ record GuardVerdict(List<StepObjection> losses) {
         losses = List.copyOf(losses);
     }
 
-    static String key(Position position) {
+    static String noteKey(Position position) {
         return "guards/" + position.plan().steps().get(position.step()).id() + "/" + position.direction();
     }
 }

@@ -29,7 +29,7 @@ public class RunWatchers {
     public Outcome addWarnings(Outcome outcome, Position position, StepContext context) {
         Outcome result = outcome;
         for (RunWatcher watcher : watchers) {
-            if (watch(watcher, position, context).orElse(null) instanceof Outcome.NeedsOperator warning
+            if (watchSafely(watcher, position, context).orElse(null) instanceof Outcome.NeedsOperator warning
                     && result instanceof Outcome.Waiting waiting) {
                 Progress progress = waiting.progress();
                 String detail = warning.progress().detail() + ". The step continues: " + progress.detail();
@@ -46,7 +46,7 @@ public class RunWatchers {
      * Calls a watcher and logs any exception. The handler has already acted, so its outcome must be stored even if a
      * watcher fails.
      */
-    private static Optional<Outcome> watch(RunWatcher watcher, Position position, StepContext context) {
+    private static Optional<Outcome> watchSafely(RunWatcher watcher, Position position, StepContext context) {
         try {
             return watcher.watch(position, context);
         } catch (RuntimeException e) {

@@ -29,28 +29,28 @@ public final class StepObjections {
      */
     public static Optional<Outcome> raise(
             StepContext context, String summary, List<StepObjection> objections, Duration checkAgainAfter) {
-        List<StepObjection> standing = objections.stream()
+        List<StepObjection> unresolved = objections.stream()
                 .filter(objection -> !isOverruled(context, objection.kind(), objection.name()))
                 .toList();
-        if (standing.isEmpty()) {
+        if (unresolved.isEmpty()) {
             return Optional.empty();
         }
         List<String> instructions = new ArrayList<>();
-        standing.forEach(objection -> instructions.add(objection.name() + ": " + objection.detail()));
-        String waivable = quoteNames(standing.stream().filter(objection -> !objection.isLoss()), " ");
-        if (!waivable.isEmpty()) {
+        unresolved.forEach(objection -> instructions.add(objection.name() + ": " + objection.detail()));
+        String waivableNames = quoteNames(unresolved.stream().filter(objection -> !objection.isLoss()), " ");
+        if (!waivableNames.isEmpty()) {
             instructions.add("To leave them out of the check: ./convoy waive "
-                    + context.cluster().name() + waivable + " --reason REASON");
+                    + context.cluster().name() + waivableNames + " --reason REASON");
         }
         List<StepObjection> losses =
-                standing.stream().filter(StepObjection::isLoss).toList();
+                unresolved.stream().filter(StepObjection::isLoss).toList();
         if (!losses.isEmpty()) {
             instructions.add("To continue and lose this data: "
                     + overrideCommand(context.cluster().name(), context.step(), losses));
         }
         return Optional.of(new Outcome.NeedsOperator(
                 Progress.unmeasured(summary),
-                new OperatorRequest(OperatorRequest.Need.CORRECTION, instructions, Optional.of(standing)),
+                new OperatorRequest(OperatorRequest.Need.CORRECTION, instructions, Optional.of(unresolved)),
                 checkAgainAfter));
     }
 
@@ -61,8 +61,8 @@ public final class StepObjections {
 
     /** Lists the objections on which an outcome waits. */
     public static List<StepObjection> listIn(Outcome outcome) {
-        return outcome instanceof Outcome.NeedsOperator needs
-                ? needs.request().objections().orElse(List.of())
+        return outcome instanceof Outcome.NeedsOperator needsOperator
+                ? needsOperator.request().objections().orElse(List.of())
                 : List.of();
     }
 
@@ -84,7 +84,7 @@ public final class StepObjections {
     /** Adds an inventory waiver that a check has used to the evidence, because the inventory can change later. */
     private static void recordInventoryWaiver(StepContext context, String name, String reason) {
         context.notes()
-                .measure(
+                .putMeasurement(
                         "waived/" + name,
                         new Measurement(
                                 "Waived by the inventory: " + name,

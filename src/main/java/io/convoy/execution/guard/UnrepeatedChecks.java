@@ -17,10 +17,10 @@ public final class UnrepeatedChecks {
 
     public static Optional<StepObjection> findRisk(Step step) {
         if (step instanceof KafkaStep.JoinBrokers join) {
-            return Optional.of(brokerSettings(join.datacenter()));
+            return Optional.of(brokerSettingsRisk(join.datacenter()));
         }
-        if (step instanceof TwoClusterStep.FoundCluster found) {
-            return Optional.of(brokerSettings(found.datacenter()));
+        if (step instanceof TwoClusterStep.FoundCluster newCluster) {
+            return Optional.of(brokerSettingsRisk(newCluster.datacenter()));
         }
         if (step instanceof CassandraStep.VerifySettings verify) {
             return Optional.of(StepObjection.loss(
@@ -40,7 +40,7 @@ public final class UnrepeatedChecks {
         return Optional.empty();
     }
 
-    private static StepObjection brokerSettings(String datacenter) {
+    private static StepObjection brokerSettingsRisk(String datacenter) {
         return StepObjection.loss(
                 "settings",
                 datacenter,

@@ -31,47 +31,47 @@ import org.jboss.logging.Logger;
 class LatencyMonitor {
 
     private static final Logger LOG = Logger.getLogger(LatencyMonitor.class);
-    private static final Duration WHOLE = Duration.ofDays(1);
+    private static final Duration FULL_RESOLUTION_RETENTION = Duration.ofDays(1);
 
     /** Sampling shares its threads with HTTP requests, and an unresponsive cluster blocks a thread for a long time. */
-    private static final int AT_ONCE = 8;
+    private static final int MAX_CONCURRENT_SAMPLES = 8;
 
-    private final LatencyTurns turns = new LatencyTurns();
+    private final LatencySampleRotation rotation = new LatencySampleRotation();
     private final List<LatencyProbe> probes;
-    private final Latencies latencies;
+    private final LatencyStore latencyStore;
     private final InventoryStore inventory;
     private final KeyedTasks<RunId> tasks;
     private final Clock clock;
 
     LatencyMonitor(
             @All List<LatencyProbe> probes,
-            Latencies latencies,
+            LatencyStore latencyStore,
             InventoryStore inventory,
-            KeyedTasksFactory background,
+            KeyedTasksFactory tasksFactory,
             Clock clock) {
         this.probes = probes;
-        this.latencies = latencies;
+        this.latencyStore = latencyStore;
         this.inventory = inventory;
-        this.tasks = background.create("Sampling the client latency of run");
+        this.tasks = tasksFactory.create("Sampling the client latency of run");
         this.clock = clock;
     }
 
     @Scheduled(identity = "client-latencies", every = "10s", concurrentExecution = ConcurrentExecution.SKIP)
-    void begin() {
+    void startDueSamples() {
         Instant minute = clock.instant().truncatedTo(ChronoUnit.MINUTES);
-        Map<RunId, Run> due = latencies.due(minute).stream().collect(Collectors.toMap(Run::id, run -> run));
-        turns.next(due.keySet(), minute, AT_ONCE - tasks.runningKeys().size())
-                .forEach(run -> tasks.submitIfIdle(run, () -> sample(Objects.requireNonNull(due.get(run)), minute)));
+        Map<RunId, Run> dueRuns = latencyStore.listRunsWithoutSample(minute).stream().collect(Collectors.toMap(Run::id, run -> run));
+        rotation.selectNext(dueRuns.keySet(), minute, MAX_CONCURRENT_SAMPLES - tasks.runningKeys().size())
+                .forEach(run -> tasks.submitIfIdle(run, () -> sampleRun(Objects.requireNonNull(dueRuns.get(run)), minute)));
     }
 
-    private void sample(Run run, Instant minute) {
+    private void sampleRun(Run run, Instant minute) {
         inventory
                 .find(run.cluster())
-                .flatMap(this::ask)
-                .ifPresent(latency -> latencies.keep(run.id(), minute, latency));
+                .flatMap(this::readLatency)
+                .ifPresent(latency -> latencyStore.saveSample(run.id(), minute, latency));
     }
 
-    private Optional<ClientLatency> ask(Cluster cluster) {
+    private Optional<ClientLatency> readLatency(Cluster cluster) {
         try {
             return probes.stream()
                     .filter(probe -> probe.probes(cluster))
@@ -84,7 +84,7 @@ class LatencyMonitor {
     }
 
     @Scheduled(identity = "old-latencies", every = "1h", concurrentExecution = ConcurrentExecution.SKIP)
-    void thin() {
-        latencies.thin(clock.instant().minus(WHOLE));
+    void downsampleOldSamples() {
+        latencyStore.downsample(clock.instant().minus(FULL_RESOLUTION_RETENTION));
     }
 }

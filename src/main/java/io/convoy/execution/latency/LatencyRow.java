@@ -52,8 +52,8 @@ class LatencyRow {
         this.failures = latency.failures();
     }
 
-    Latencies.Sample sample() {
-        return new Latencies.Sample(
+    LatencyStore.LatencySample toSample() {
+        return new LatencyStore.LatencySample(
                 at,
                 new ClientLatency(
                         Duration.of(medianMicros, ChronoUnit.MICROS),

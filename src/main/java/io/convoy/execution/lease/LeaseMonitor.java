@@ -37,11 +37,11 @@ class LeaseMonitor {
             @All List<LeaseKind<?>> kinds,
             LeaseReconciler reconciler,
             InventoryStore inventory,
-            KeyedTasksFactory background) {
+            KeyedTasksFactory tasksFactory) {
         this.kinds = kinds;
         this.reconciler = reconciler;
         this.inventory = inventory;
-        this.tasks = background.create("Checking the leases of");
+        this.tasks = tasksFactory.create("Checking the leases of");
     }
 
     @Scheduled(identity = "freezes", every = "{convoy.hooks.monitor-every:3s}", concurrentExecution = SKIP)

@@ -2,7 +2,7 @@ package io.convoy.execution.lease;
 
 import io.convoy.base.RunId;
 import io.convoy.execution.run.Position;
-import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -13,9 +13,9 @@ import java.util.Optional;
 class StoredLeaseHolders implements LeaseHolders {
 
     private final RunStore store;
-    private final FrozenPlans plans;
+    private final RunPlanSource plans;
 
-    StoredLeaseHolders(RunStore store, FrozenPlans plans) {
+    StoredLeaseHolders(RunStore store, RunPlanSource plans) {
         this.store = store;
         this.plans = plans;
     }
@@ -28,6 +28,6 @@ class StoredLeaseHolders implements LeaseHolders {
                         run.state(),
                         run.state().isFinal()
                                 ? Optional.empty()
-                                : plans.ifReadable(run).map(plan -> Position.of(run, plan))));
+                                : plans.findReadablePlan(run).map(plan -> Position.of(run, plan))));
     }
 }

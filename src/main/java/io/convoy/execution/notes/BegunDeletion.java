@@ -9,15 +9,15 @@ import java.time.Instant;
  */
 public record BegunDeletion(Instant at) {
 
-    public static void keep(RunNotes notes, StepId step, Instant at) {
-        notes.keep(key(step), new BegunDeletion(at));
+    public static void save(RunNotes notes, StepId step, Instant at) {
+        notes.put(noteKey(step), new BegunDeletion(at));
     }
 
     public static boolean exists(RunNotes notes, StepId step) {
-        return notes.find(key(step), BegunDeletion.class).isPresent();
+        return notes.find(noteKey(step), BegunDeletion.class).isPresent();
     }
 
-    private static String key(StepId step) {
+    private static String noteKey(StepId step) {
         return "begun-deletion/" + step;
     }
 }

@@ -27,14 +27,14 @@ public record Leftover(Kind kind, String step, String text) {
         RELEASED
     }
 
-    private record Stored(List<Leftover> leftovers) {}
+    private record StoredLeftovers(List<Leftover> leftovers) {}
 
-    public static void keepAll(RunNotes notes, List<Leftover> leftovers) {
-        notes.keep(KEY, new Stored(leftovers));
+    public static void saveAll(RunNotes notes, List<Leftover> leftovers) {
+        notes.put(KEY, new StoredLeftovers(leftovers));
     }
 
     /** Lists what the run has left behind. The list is empty unless the run was abandoned. */
     public static List<Leftover> listIn(RunNotes notes) {
-        return notes.find(KEY, Stored.class).map(Stored::leftovers).orElse(List.of());
+        return notes.find(KEY, StoredLeftovers.class).map(StoredLeftovers::leftovers).orElse(List.of());
     }
 }

@@ -20,13 +20,13 @@ public interface RunNotes {
     <N extends Record> List<N> findAll(String prefix, Class<N> type);
 
     /** Stores the note, replacing any note with the same key. */
-    void keep(String key, Record note);
+    void put(String key, Record note);
 
-    void forget(String key);
+    void remove(String key);
 
     /** Adds a measurement to the run's evidence, replacing any measurement with the same key. */
-    default void measure(String key, Measurement measurement) {
-        keep(Measurement.PREFIX + key, measurement);
+    default void putMeasurement(String key, Measurement measurement) {
+        put(Measurement.PREFIX + key, measurement);
     }
 
     /** Lists the run's measurements, the oldest first. */

@@ -16,14 +16,14 @@ public record StepOverride(String reason, String by, boolean applied) {
      * @param direction {@code FORWARD} or {@code BACK}
      */
     public static Optional<StepOverride> find(RunNotes notes, StepId step, String direction) {
-        return notes.find(key(step, direction), StepOverride.class);
+        return notes.find(noteKey(step, direction), StepOverride.class);
     }
 
-    public void keep(RunNotes notes, StepId step, String direction) {
-        notes.keep(key(step, direction), this);
+    public void save(RunNotes notes, StepId step, String direction) {
+        notes.put(noteKey(step, direction), this);
     }
 
-    private static String key(StepId step, String direction) {
+    private static String noteKey(StepId step, String direction) {
         return "override/" + step + "/" + direction;
     }
 }

@@ -7,19 +7,19 @@ import java.util.Optional;
 /** An operator's decision to overrule one objection for the rest of a run. */
 public record Waiver(StepObjection objection, String reason, String by, Instant at) {
 
-    public static void keep(RunNotes notes, Waiver waiver) {
-        notes.keep(key(waiver.objection().kind(), waiver.objection().name()), waiver);
+    public static void save(RunNotes notes, Waiver waiver) {
+        notes.put(noteKey(waiver.objection().kind(), waiver.objection().name()), waiver);
     }
 
     public static Optional<Waiver> find(RunNotes notes, StepObjection.Kind kind, String name) {
-        return notes.find(key(kind, name), Waiver.class);
+        return notes.find(noteKey(kind, name), Waiver.class);
     }
 
     public static List<Waiver> listIn(RunNotes notes) {
         return notes.findAll("waiver/", Waiver.class);
     }
 
-    private static String key(StepObjection.Kind kind, String name) {
+    private static String noteKey(StepObjection.Kind kind, String name) {
         return "waiver/" + kind + "/" + name;
     }
 }

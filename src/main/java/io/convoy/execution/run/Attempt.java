@@ -28,7 +28,7 @@ public record Attempt(
         Optional<Progress> progress,
         Instant movedAt,
         boolean stalled,
-        Setbacks setbacks) {
+        FailureCounters setbacks) {
 
     /** How an attempt ended. */
     public enum Result {
@@ -53,17 +53,17 @@ public record Attempt(
                 Optional.empty(),
                 now,
                 false,
-                Setbacks.NONE);
+                FailureCounters.NONE);
     }
 
-    public Attempt calledAt(long newEpoch) {
+    public Attempt withEpoch(long newEpoch) {
         return new Attempt(
                 step, direction, number, newEpoch, startedAt, endedAt, result, notes, progress, movedAt, stalled,
                 setbacks);
     }
 
-    public Attempt progressed(Progress seen, Instant now) {
-        boolean moved = !progress.equals(Optional.of(seen));
+    public Attempt withProgress(Progress newProgress, Instant now) {
+        boolean hasProgressed = !progress.equals(Optional.of(newProgress));
         return new Attempt(
                 step,
                 direction,
@@ -73,19 +73,19 @@ public record Attempt(
                 endedAt,
                 result,
                 notes,
-                Optional.of(seen),
-                moved ? now : movedAt,
-                stalled && !moved,
-                setbacks.lookTaken());
+                Optional.of(newProgress),
+                hasProgressed ? now : movedAt,
+                stalled && !hasProgressed,
+                setbacks.withSuccessfulPoll());
     }
 
     /** Returns a copy that records that the attempt's stall has been reported. */
-    public Attempt stalling() {
+    public Attempt markStalled() {
         return new Attempt(
                 step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, true, setbacks);
     }
 
-    public Attempt ended(Result how, List<String> why, Instant now) {
+    public Attempt withResult(Result newResult, List<String> newNotes, Instant now) {
         return new Attempt(
                 step,
                 direction,
@@ -93,22 +93,22 @@ public record Attempt(
                 epoch,
                 startedAt,
                 Optional.of(now),
-                Optional.of(how),
-                why,
+                Optional.of(newResult),
+                newNotes,
                 progress,
                 movedAt,
                 stalled,
                 setbacks);
     }
 
-    public Attempt with(Setbacks present) {
+    public Attempt withFailureCounters(FailureCounters counters) {
         return new Attempt(
-                step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, stalled, present);
+                step, direction, number, epoch, startedAt, endedAt, result, notes, progress, movedAt, stalled, counters);
     }
 
     /** Returns a copy with the failure counters of the last of the previous attempts, if any. */
-    public Attempt after(List<Attempt> earlier) {
-        return earlier.isEmpty() ? this : with(earlier.get(earlier.size() - 1).setbacks);
+    public Attempt inheritFailureCounters(List<Attempt> previousAttempts) {
+        return previousAttempts.isEmpty() ? this : withFailureCounters(previousAttempts.get(previousAttempts.size() - 1).setbacks);
     }
 
     /**
@@ -116,9 +116,9 @@ public record Attempt(
      * reason, such as a hold.
      */
     public Optional<OperatorRequest> findRequest(RunState state) {
-        return progress.filter(last -> isOpen() && state.isDriven())
-                .filter(last ->
-                        !(state instanceof RunState.Waiting) || state.reason().equals(last.detail()))
+        return progress.filter(lastProgress -> isOpen() && state.isDriven())
+                .filter(lastProgress ->
+                        !(state instanceof RunState.Waiting) || state.reason().equals(lastProgress.detail()))
                 .flatMap(Progress::request);
     }
 

@@ -17,23 +17,23 @@ import java.util.Optional;
 public record ClientLatency(Duration median, Duration p99, double requests, double failures) {
 
     /** The request rate below which a latency measurement is not meaningful. */
-    private static final double FEWEST = 0.1;
+    private static final double MIN_REQUESTS_PER_SECOND = 0.1;
 
     /** Combines the latencies of several nodes or request types. Returns empty if none of them has enough traffic. */
-    public static Optional<ClientLatency> of(Collection<ClientLatency> parts) {
-        List<ClientLatency> busy =
-                parts.stream().filter(part -> part.requests >= FEWEST).toList();
-        double requests = busy.stream().mapToDouble(ClientLatency::requests).sum();
-        return busy.stream()
+    public static Optional<ClientLatency> aggregate(Collection<ClientLatency> parts) {
+        List<ClientLatency> activeParts =
+                parts.stream().filter(part -> part.requests >= MIN_REQUESTS_PER_SECOND).toList();
+        double requests = activeParts.stream().mapToDouble(ClientLatency::requests).sum();
+        return activeParts.stream()
                 .map(ClientLatency::p99)
                 .max(Comparator.naturalOrder())
-                .map(slowest -> new ClientLatency(
-                        Duration.ofNanos(Math.round(busy.stream()
+                .map(highestP99 -> new ClientLatency(
+                        Duration.ofNanos(Math.round(activeParts.stream()
                                         .mapToDouble(part -> part.median.toNanos() * part.requests)
                                         .sum()
                                 / requests)),
-                        slowest,
+                        highestP99,
                         requests,
-                        busy.stream().mapToDouble(ClientLatency::failures).sum()));
+                        activeParts.stream().mapToDouble(ClientLatency::failures).sum()));
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public record Difference(String subject, String found, String expected) {
 
-    private static final int MOST_SHOWN = 5;
+    private static final int MAX_LISTED = 5;
 
     /**
      * Returns whether both differences have the same subject and actual value. The expected value is ignored, because
@@ -28,11 +28,11 @@ public record Difference(String subject, String found, String expected) {
     }
 
     /** Returns a message for the operator that lists the differences and the possible responses. */
-    public static String words(List<Difference> differences) {
-        String named =
-                differences.stream().limit(MOST_SHOWN).map(Difference::toString).collect(Collectors.joining("; "));
-        String more = differences.size() > MOST_SHOWN ? "; and " + (differences.size() - MOST_SHOWN) + " more" : "";
-        return "The cluster was changed outside this run: " + named + more
+    public static String describeDrift(List<Difference> differences) {
+        String listed =
+                differences.stream().limit(MAX_LISTED).map(Difference::toString).collect(Collectors.joining("; "));
+        String overflowText = differences.size() > MAX_LISTED ? "; and " + (differences.size() - MAX_LISTED) + " more" : "";
+        return "The cluster was changed outside this run: " + listed + overflowText
                 + ". Change it back and retry, retry to continue with the cluster as it is now, or roll back";
     }
 

@@ -54,7 +54,7 @@ public sealed interface Outcome {
      *
      * @param reason the cause; only its first line is logged
      */
-    record LookFailed(String reason) implements Outcome {}
+    record PollFailed(String reason) implements Outcome {}
 
     static Outcome done(String... evidence) {
         return new Done(List.of(evidence));

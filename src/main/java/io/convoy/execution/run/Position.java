@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 public record Position(ChangePlan plan, int step, Direction direction) {
 
     public static Position of(Run run, ChangePlan plan) {
-        if (run.state() instanceof Active at) {
-            return new Position(plan, at.step(), at.direction());
+        if (run.state() instanceof Active state) {
+            return new Position(plan, state.step(), state.direction());
         }
         return new Position(plan, 0, Direction.FORWARD);
     }
@@ -35,49 +35,49 @@ public record Position(ChangePlan plan, int step, Direction direction) {
     }
 
     /** Returns the steps that are done and have not been undone. */
-    public List<Step> done() {
+    public List<Step> completedSteps() {
         return plan.steps().subList(0, step).stream().map(PlannedStep::apply).toList();
     }
 
     /** Returns the steps that may be taking effect now: the current step and, during a rollback, its undo step. */
-    public List<Step> underWay() {
-        PlannedStep planned = plan.steps().get(step);
-        Stream<Step> undo = direction == Direction.BACK ? planned.undo().step().stream() : Stream.empty();
-        return Stream.concat(Stream.of(planned.apply()), undo).toList();
+    public List<Step> currentSteps() {
+        PlannedStep plannedStep = plan.steps().get(step);
+        Stream<Step> undo = direction == Direction.BACK ? plannedStep.undo().step().stream() : Stream.empty();
+        return Stream.concat(Stream.of(plannedStep.apply()), undo).toList();
     }
 
     /** Returns the undo steps of the steps that the rollback has passed, in rollback order. */
-    public List<Step> takenBack() {
+    public List<Step> undoneSteps() {
         if (direction == Direction.FORWARD) {
             return List.of();
         }
-        List<PlannedStep> passed =
+        List<PlannedStep> passedSteps =
                 new ArrayList<>(plan.steps().subList(step + 1, plan.steps().size()));
-        Collections.reverse(passed);
-        return passed.stream()
-                .flatMap(planned -> planned.undo().step().stream())
+        Collections.reverse(passedSteps);
+        return passedSteps.stream()
+                .flatMap(plannedStep -> plannedStep.undo().step().stream())
                 .toList();
     }
 
     /** Returns the steps of one type that are done and have not been undone. */
-    public <S extends Step> Stream<S> done(Class<S> kind) {
-        return of(kind, done());
+    public <S extends Step> Stream<S> completedSteps(Class<S> type) {
+        return filterByType(type, completedSteps());
     }
 
     /** Returns the steps of one type that are done or may be taking effect now. */
-    public <S extends Step> Stream<S> begun(Class<S> kind) {
-        return Stream.concat(done(kind), underWay(kind));
+    public <S extends Step> Stream<S> startedSteps(Class<S> type) {
+        return Stream.concat(completedSteps(type), currentSteps(type));
     }
 
-    public <S extends Step> Stream<S> underWay(Class<S> kind) {
-        return of(kind, underWay());
+    public <S extends Step> Stream<S> currentSteps(Class<S> type) {
+        return filterByType(type, currentSteps());
     }
 
-    public <S extends Step> Stream<S> takenBack(Class<S> kind) {
-        return of(kind, takenBack());
+    public <S extends Step> Stream<S> undoneSteps(Class<S> type) {
+        return filterByType(type, undoneSteps());
     }
 
-    private static <S extends Step> Stream<S> of(Class<S> kind, List<Step> steps) {
-        return steps.stream().filter(kind::isInstance).map(kind::cast);
+    private static <S extends Step> Stream<S> filterByType(Class<S> type, List<Step> steps) {
+        return steps.stream().filter(type::isInstance).map(type::cast);
     }
 }

@@ -27,13 +27,13 @@ public record Progress(String detail, OptionalDouble fraction, List<Part> parts,
     }
 
     /** Returns a copy that carries a request to the operator. */
-    public Progress awaiting(OperatorRequest wanted) {
-        return new Progress(detail, fraction, parts, Optional.of(wanted));
+    public Progress withRequest(OperatorRequest newRequest) {
+        return new Progress(detail, fraction, parts, Optional.of(newRequest));
     }
 
     /** Returns a copy with the text appended to its detail. */
-    public Progress with(String more) {
-        return new Progress(detail + "; " + more, fraction, parts, request);
+    public Progress appendDetail(String extraDetail) {
+        return new Progress(detail + "; " + extraDetail, fraction, parts, request);
     }
 
     public static Progress unmeasured(String detail) {

@@ -8,14 +8,14 @@ import java.util.Optional;
  *
  * @param maxAttempts the total number of attempts before the run needs an operator's attention
  */
-public record RetryPolicy(int attempts, Duration first, double factor, Duration longest) {
+public record RetryPolicy(int maxAttempts, Duration initialDelay, double multiplier, Duration maxDelay) {
 
     /** Returns the delay after the given one-based attempt has failed, or empty if it was the last one allowed. */
-    public Optional<Duration> after(int attempt) {
-        if (attempt >= attempts) {
+    public Optional<Duration> delayAfter(int attempt) {
+        if (attempt >= maxAttempts) {
             return Optional.empty();
         }
-        double millis = first.toMillis() * Math.pow(factor, attempt - 1.0);
-        return Optional.of(Duration.ofMillis((long) Math.min(millis, (double) longest.toMillis())));
+        double millis = initialDelay.toMillis() * Math.pow(multiplier, attempt - 1.0);
+        return Optional.of(Duration.ofMillis((long) Math.min(millis, (double) maxDelay.toMillis())));
     }
 }

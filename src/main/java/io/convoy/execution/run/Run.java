@@ -24,7 +24,7 @@ public record Run(
         Instant changedAt,
         Actor startedBy) {
 
-    Run in(RunState next) {
-        return new Run(id, cluster, wave, planRevision, planDigest, next, epoch, createdAt, changedAt, startedBy);
+    Run in(RunState nextState) {
+        return new Run(id, cluster, wave, planRevision, planDigest, nextState, epoch, createdAt, changedAt, startedBy);
     }
 }

@@ -61,12 +61,12 @@ public sealed interface RunState {
             return new Paused(step(), direction(), reason);
         }
 
-        default NeedsAttention gaveUp(String reason) {
+        default NeedsAttention needsAttention(String reason) {
             return new NeedsAttention(step(), direction(), reason);
         }
 
-        default Active goesOn() {
-            return moving(step(), direction());
+        default Active resume() {
+            return inProgressAt(step(), direction());
         }
 
         /** Starts a rollback, which undoes the current step and then the earlier ones. */
@@ -75,9 +75,9 @@ public sealed interface RunState {
         }
 
         /** Returns the state that follows once the current step is complete in the current direction. */
-        default RunState stepCompleted(int steps) {
+        default RunState stepCompleted(int stepCount) {
             if (direction() == Direction.FORWARD) {
-                return step() + 1 < steps ? new Running(step() + 1) : new Succeeded();
+                return step() + 1 < stepCount ? new Running(step() + 1) : new Succeeded();
             }
             return step() > 0 ? new RollingBack(step() - 1) : new RolledBack();
         }
@@ -148,7 +148,7 @@ public sealed interface RunState {
         return this instanceof NeedsAttention attention ? attention.reason : "";
     }
 
-    static Active moving(int step, Direction direction) {
+    static Active inProgressAt(int step, Direction direction) {
         return direction == Direction.FORWARD ? new Running(step) : new RollingBack(step);
     }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 public interface StartPermission {
 
     /** Returns why the run may not start or continue the step now, or empty if it may. */
-    Optional<String> withheld(Run run, UpcomingStep ahead, Instant now);
+    Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now);
 
     /** Returns the 90th percentile of the duration of a step with the given expected duration. */
-    Duration longest(Duration expected);
+    Duration estimateP90(Duration expected);
 }

@@ -10,23 +10,23 @@ import java.util.Optional;
  */
 public final class StepMemory<M extends Record> {
 
-    private Optional<M> known;
+    private Optional<M> value;
 
-    public StepMemory(Optional<M> known) {
-        this.known = known;
+    public StepMemory(Optional<M> value) {
+        this.value = value;
     }
 
     /** Returns the stored value. It is empty in the first poll and after {@link #clear}. */
-    public Optional<M> known() {
-        return known;
+    public Optional<M> get() {
+        return value;
     }
 
     /** Replaces the stored value. */
-    public void keep(M toRemember) {
-        known = Optional.of(toRemember);
+    public void set(M newValue) {
+        value = Optional.of(newValue);
     }
 
-    public void forget() {
-        known = Optional.empty();
+    public void clear() {
+        value = Optional.empty();
     }
 }

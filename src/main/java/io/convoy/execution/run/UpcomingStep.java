@@ -23,7 +23,7 @@ public record UpcomingStep(PlannedStep planned, RunState.Direction direction, bo
         return begun && !direction.selectStep(planned).map(Step::canBeInterrupted).orElse(true);
     }
 
-    public boolean passesReturn() {
+    public boolean passesPointOfNoReturn() {
         return !isWayBack() && planned.apply() instanceof GeneralStep.PointOfNoReturn;
     }
 }

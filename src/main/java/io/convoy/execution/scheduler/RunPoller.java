@@ -41,7 +41,7 @@ class RunPoller {
         context.activate();
         boolean isRecorded = false;
         try {
-            runner.advance(trigger);
+            runner.poll(trigger);
             isRecorded = true;
             outages.recordSuccessfulWrite();
         } finally {

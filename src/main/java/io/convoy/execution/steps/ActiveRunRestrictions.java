@@ -5,7 +5,7 @@ import io.convoy.base.Refusal;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.Run;
-import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.hooks.permits.RunRestrictions;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,9 +16,9 @@ import java.util.Optional;
 class ActiveRunRestrictions implements RunRestrictions {
 
     private final RunStore store;
-    private final FrozenPlans plans;
+    private final RunPlanSource plans;
 
-    ActiveRunRestrictions(RunStore store, FrozenPlans plans) {
+    ActiveRunRestrictions(RunStore store, RunPlanSource plans) {
         this.store = store;
         this.plans = plans;
     }
@@ -26,7 +26,7 @@ class ActiveRunRestrictions implements RunRestrictions {
     @Override
     public Optional<String> findReason(ClusterName cluster) {
         try {
-            return store.activeRun(cluster).flatMap(this::findReason);
+            return store.findActiveRun(cluster).flatMap(this::findReason);
         } catch (Refusal | IllegalArgumentException e) {
             return Optional.of(
                     "Convoy cannot read the cluster's run or its plan, so it does not know whether schema changes are safe");
@@ -34,7 +34,7 @@ class ActiveRunRestrictions implements RunRestrictions {
     }
 
     private Optional<String> findReason(Run run) {
-        Position position = Position.of(run, plans.planOf(run));
+        Position position = Position.of(run, plans.requirePlan(run));
         if (SchemaWindows.reliesOnFreeze(position)) {
             return Optional.of("Run " + run.id() + " streams data to a new datacenter");
         }
@@ -48,6 +48,6 @@ class ActiveRunRestrictions implements RunRestrictions {
 
     private boolean hasBegun(Run run, Position position) {
         StepId step = position.plan().steps().get(position.step()).id();
-        return !store.attempts(run.id(), step, position.direction()).isEmpty();
+        return !store.listAttempts(run.id(), step, position.direction()).isEmpty();
     }
 }

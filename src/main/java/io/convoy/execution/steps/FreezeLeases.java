@@ -4,7 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.execution.lease.LeaseKind;
 import io.convoy.execution.lease.LeaseKind.Held;
 import io.convoy.execution.run.Position;
-import io.convoy.hooks.freeze.FreezeKeeper;
+import io.convoy.hooks.freeze.FreezeReconciler;
 import io.convoy.hooks.freeze.FreezeProgress;
 import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.hooks.freeze.SchemaFreezes;
@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 class FreezeLeases implements LeaseKind<SchemaFreeze> {
 
     private final SchemaFreezes freezes;
-    private final FreezeKeeper keeper;
+    private final FreezeReconciler reconciler;
 
-    FreezeLeases(SchemaFreezes freezes, FreezeKeeper keeper) {
+    FreezeLeases(SchemaFreezes freezes, FreezeReconciler reconciler) {
         this.freezes = freezes;
-        this.keeper = keeper;
+        this.reconciler = reconciler;
     }
 
     @Override
@@ -37,7 +37,7 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
 
     @Override
     public List<ClusterName> listClusters() {
-        return freezes.standing().stream().map(SchemaFreeze::cluster).toList();
+        return freezes.listActive().stream().map(SchemaFreeze::cluster).toList();
     }
 
     @Override
@@ -56,30 +56,30 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
 
     @Override
     public void apply(Cluster cluster, SchemaFreeze freeze, Optional<Position> position) {
-        keeper.maintain(
+        reconciler.maintain(
                 cluster, freeze, position.filter(SchemaWindows::reliesOnFreeze).isPresent());
     }
 
     @Override
     public Optional<String> restore(Cluster cluster, SchemaFreeze freeze, BooleanSupplier isStillAbandoned) {
-        FreezeProgress progress = keeper.releaseAbandoned(cluster, freeze);
-        return progress.isReached() ? Optional.empty() : Optional.of(progress.describe());
+        FreezeProgress progress = reconciler.releaseAbandoned(cluster, freeze);
+        return progress.isComplete() ? Optional.empty() : Optional.of(progress.describe());
     }
 
     @Produces
     @Singleton
     static LeaseKind<ClusterName> operatorFreezes(OperatorFreezes freezes) {
-        return new WithoutRun(Job.FREEZES, "an operator's schema freeze", freezes::listClusters, freezes::tend);
+        return new WithoutRun(Job.FREEZES, "an operator's schema freeze", freezes::listClusters, freezes::reconcileIfIdle);
     }
 
     @Produces
     @Singleton
-    static LeaseKind<ClusterName> leftovers(FreezeKeeper keeper) {
+    static LeaseKind<ClusterName> leftovers(FreezeReconciler reconciler) {
         return new WithoutRun(
                 Job.FREEZE_LEFTOVERS,
                 "the guardrails of unreachable nodes",
-                keeper::listClustersWithLeftovers,
-                keeper::settleLeftovers);
+                reconciler::listClustersWithLeftovers,
+                reconciler::restoreLeftoverNodes);
     }
 
     /** Guardrails that no run holds. Their reconciliation decides under the cluster's lock whether to enforce or to restore them. */

@@ -13,7 +13,7 @@ import java.time.Duration;
 @Singleton
 class FreezeSchemaHandler implements StatelessHandler<FreezeSchema> {
 
-    static final Duration ASK_AGAIN = Duration.ofSeconds(1);
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final SchemaFreezes freezes;
 
@@ -30,8 +30,8 @@ class FreezeSchemaHandler implements StatelessHandler<FreezeSchema> {
     public Outcome advance(FreezeSchema step, StepContext context) {
         String reason = "Run " + context.run() + " streams data to " + step.datacenters();
         FreezeProgress progress = freezes.advance(context.cluster(), context.run(), reason);
-        return progress.isReached()
+        return progress.isComplete()
                 ? Outcome.done(progress.describe())
-                : Outcome.waiting(progress.describe(), ASK_AGAIN);
+                : Outcome.waiting(progress.describe(), POLL_INTERVAL);
     }
 }

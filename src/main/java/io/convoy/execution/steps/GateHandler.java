@@ -11,7 +11,7 @@ import java.time.Duration;
 @Singleton
 class GateHandler implements StatelessHandler<GeneralStep.Gate> {
 
-    static final Duration ASK_AGAIN = Duration.ofMinutes(1);
+    static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
     @Override
     public Class<GeneralStep.Gate> stepType() {
@@ -22,6 +22,6 @@ class GateHandler implements StatelessHandler<GeneralStep.Gate> {
     public Outcome advance(GeneralStep.Gate step, StepContext context) {
         return context.confirmation()
                 .map(answer -> Outcome.done("Confirmed: " + answer))
-                .orElseGet(() -> new Outcome.Blocked("Waits for an answer: " + step.question(), ASK_AGAIN));
+                .orElseGet(() -> new Outcome.Blocked("Waits for an answer: " + step.question(), POLL_INTERVAL));
     }
 }

@@ -34,20 +34,20 @@ class OpenPermitsPrecondition implements StepPrecondition {
         if (SchemaWindows.reliesOnFreeze(position)) {
             // The freeze is missing only if its step was overridden. The monitor then enforces it on the nodes that
             // answer.
-            freezes.request(cluster, context.run(), "Run " + context.run() + " streams data to a new datacenter");
+            freezes.requestFreeze(cluster, context.run(), "Run " + context.run() + " streams data to a new datacenter");
         } else if (!SchemaWindows.isDatacenterLeaving(position, true)) {
             return Optional.empty();
         }
-        List<Permit> open = permits.listOpenAfterPendingGrants(cluster);
-        if (open.isEmpty()) {
+        List<Permit> openPermits = permits.listOpenAfterPendingGrants(cluster);
+        if (openPermits.isEmpty()) {
             return Optional.empty();
         }
         // A permit may outlast the step's time limit, and this kind of wait does not count against the limit.
         return Optional.of(Outcome.NeedsOperator.of(
-                new FreezeProgress.WaitingForPermits(open).describe(),
+                new FreezeProgress.WaitingForPermits(openPermits).describe(),
                 List.of(
                         "The run continues by itself. To end a permit whose job has stopped, send DELETE /api/v1/clusters/"
-                                + cluster + "/schema-permits/" + open.get(0).id()),
-                FreezeSchemaHandler.ASK_AGAIN));
+                                + cluster + "/schema-permits/" + openPermits.get(0).id()),
+                FreezeSchemaHandler.POLL_INTERVAL));
     }
 }

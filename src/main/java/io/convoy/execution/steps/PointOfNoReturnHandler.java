@@ -20,6 +20,6 @@ class PointOfNoReturnHandler implements StatelessHandler<GeneralStep.PointOfNoRe
         return context.confirmation()
                 .map(answer -> Outcome.done("Passed: " + answer))
                 .orElseGet(() -> new Outcome.Blocked(
-                        "Waits to be confirmed as the point of no return: " + step.statement(), GateHandler.ASK_AGAIN));
+                        "Waits to be confirmed as the point of no return: " + step.statement(), GateHandler.POLL_INTERVAL));
     }
 }

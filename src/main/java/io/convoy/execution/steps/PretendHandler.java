@@ -13,7 +13,7 @@ import java.util.List;
 @Singleton
 class PretendHandler implements StatelessHandler<Pretend> {
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     @Override
     public Class<Pretend> stepType() {
@@ -22,13 +22,13 @@ class PretendHandler implements StatelessHandler<Pretend> {
 
     @Override
     public Outcome advance(Pretend step, StepContext context) {
-        Duration taken = Duration.between(context.attemptStarted(), context.now());
-        Duration left = step.lasting().minus(taken);
-        if (left.isNegative() || left.isZero()) {
+        Duration elapsed = Duration.between(context.attemptStarted(), context.now());
+        Duration remaining = step.lasting().minus(elapsed);
+        if (remaining.isNegative() || remaining.isZero()) {
             return Outcome.done("Pretended: " + step.work());
         }
-        double fraction = (double) taken.toMillis() / step.lasting().toMillis();
+        double fraction = (double) elapsed.toMillis() / step.lasting().toMillis();
         Progress progress = Progress.of(step.work(), fraction, List.of());
-        return new Outcome.Waiting(progress, left.compareTo(LOOK_AGAIN) < 0 ? left : LOOK_AGAIN);
+        return new Outcome.Waiting(progress, remaining.compareTo(POLL_INTERVAL) < 0 ? remaining : POLL_INTERVAL);
     }
 }

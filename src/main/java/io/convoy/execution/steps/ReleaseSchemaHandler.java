@@ -26,8 +26,8 @@ class ReleaseSchemaHandler implements StatelessHandler<ReleaseSchema> {
     @Override
     public Outcome advance(ReleaseSchema step, StepContext context) {
         FreezeProgress progress = freezes.release(context.cluster(), context.run());
-        return progress.isReached()
+        return progress.isComplete()
                 ? Outcome.done(progress.describe())
-                : Outcome.waiting(progress.describe(), FreezeSchemaHandler.ASK_AGAIN);
+                : Outcome.waiting(progress.describe(), FreezeSchemaHandler.POLL_INTERVAL);
     }
 }

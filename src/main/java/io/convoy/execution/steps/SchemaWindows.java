@@ -28,14 +28,14 @@ final class SchemaWindows {
      */
     static boolean reliesOnFreeze(Position position) {
         return position.direction() == Direction.FORWARD
-                && isFrozenAfter(position.done())
-                && position.underWay(ReleaseSchema.class).findAny().isEmpty();
+                && isFrozenAfter(position.completedSteps())
+                && position.currentSteps(ReleaseSchema.class).findAny().isEmpty();
     }
 
     /** Returns whether the run is at a position where it may hold a freeze that one of its later steps releases. */
     static boolean mayHoldFreeze(Position position) {
-        return isFrozenAfter(position.done())
-                || position.underWay(FreezeSchema.class).findAny().isPresent();
+        return isFrozenAfter(position.completedSteps())
+                || position.currentSteps(FreezeSchema.class).findAny().isPresent();
     }
 
     private static boolean isFrozenAfter(List<Step> steps) {
@@ -57,13 +57,13 @@ final class SchemaWindows {
     static boolean isDatacenterLeaving(Position position, boolean hasBegun) {
         boolean isForward = position.direction() == Direction.FORWARD;
         boolean isLeaving = false;
-        for (Step step : isForward ? position.done() : position.takenBack()) {
+        for (Step step : isForward ? position.completedSteps() : position.undoneSteps()) {
             isLeaving = removesNodes(step, isForward) || (isLeaving && !replicatesAuth(step));
         }
-        Optional<Step> present = position.findCurrentStep();
+        Optional<Step> currentStep = position.findCurrentStep();
         return isLeaving
                 || (hasBegun
-                        && present.filter(step -> removesNodes(step, isForward)).isPresent());
+                        && currentStep.filter(step -> removesNodes(step, isForward)).isPresent());
     }
 
     /**

@@ -16,9 +16,9 @@ import java.util.Locale;
 
 /** Calls the customer's webhook until it approves the step. */
 @Singleton
-class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
+class WebhookHandler implements StepHandler<Webhook, WebhookHandler.DeferralCount> {
 
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final WebhookCaller caller;
 
@@ -26,7 +26,7 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
      * The number of times the webhook has answered "not yet". Each change counts as progress, so occasional failures do
      * not exhaust the step's attempts.
      */
-    record Heard(int times) {}
+    record DeferralCount(int times) {}
 
     WebhookHandler(WebhookCaller caller) {
         this.caller = caller;
@@ -38,12 +38,12 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
     }
 
     @Override
-    public Class<Heard> memoryType() {
-        return Heard.class;
+    public Class<DeferralCount> memoryType() {
+        return DeferralCount.class;
     }
 
     @Override
-    public Outcome advance(Webhook step, StepContext context, StepMemory<Heard> memory) {
+    public Outcome advance(Webhook step, StepContext context, StepMemory<DeferralCount> memory) {
         WebhookCall call = new WebhookCall(
                 context.cluster().name(),
                 context.run(),
@@ -52,28 +52,28 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.Heard> {
                 step.purpose());
         WebhookAnswer answer = caller.call(new HookReceiver(step.url(), step.secret()), call);
         if (answer instanceof WebhookAnswer.NotYet) {
-            memory.keep(new Heard(memory.known().map(Heard::times).orElse(0) + 1));
+            memory.set(new DeferralCount(memory.get().map(DeferralCount::times).orElse(0) + 1));
         }
-        return outcome("The webhook " + step.url(), answer, context.cluster().name());
+        return toOutcome("The webhook " + step.url(), answer, context.cluster().name());
     }
 
     /**
      * Converts the answer to an outcome. The response text is omitted; it is in the delivery log, which only
      * administrators can read.
      */
-    private static Outcome outcome(String webhook, WebhookAnswer answer, ClusterName cluster) {
+    private static Outcome toOutcome(String webhookLabel, WebhookAnswer answer, ClusterName cluster) {
         if (answer instanceof WebhookAnswer.Agreed agreed) {
-            return Outcome.done(webhook + " agreed (" + agreed.status() + ")");
+            return Outcome.done(webhookLabel + " agreed (" + agreed.status() + ")");
         }
         if (answer instanceof WebhookAnswer.NotYet notYet) {
             return Outcome.waiting(
-                    webhook + " says not yet (" + notYet.status() + ")",
-                    notYet.retryAfter().orElse(ASK_AGAIN));
+                    webhookLabel + " says not yet (" + notYet.status() + ")",
+                    notYet.retryAfter().orElse(DEFAULT_POLL_INTERVAL));
         }
         if (answer instanceof WebhookAnswer.Refused refused) {
-            return Outcome.giveUp(webhook + " refused (" + refused.status() + "); './convoy status " + cluster
+            return Outcome.giveUp(webhookLabel + " refused (" + refused.status() + "); './convoy status " + cluster
                     + "' tells administrators why");
         }
-        return Outcome.retry(webhook + ": " + ((WebhookAnswer.Failed) answer).reason());
+        return Outcome.retry(webhookLabel + ": " + ((WebhookAnswer.Failed) answer).reason());
     }
 }

@@ -70,24 +70,24 @@ class AttemptRow {
 
     protected AttemptRow() {}
 
-    AttemptRow(UUID run, Attempt attempt, AttemptText text) {
+    AttemptRow(UUID run, Attempt attempt, AttemptJsonCodec codec) {
         key = new Key(run, attempt.step().value(), attempt.direction().name(), attempt.number());
-        write(attempt, text);
+        copyFrom(attempt, codec);
     }
 
-    void write(Attempt attempt, AttemptText text) {
+    void copyFrom(Attempt attempt, AttemptJsonCodec codec) {
         epoch = attempt.epoch();
         startedAt = attempt.startedAt();
         endedAt = attempt.endedAt().orElse(null);
         result = attempt.result().map(Enum::name).orElse(null);
-        notes = text.notes(attempt.notes());
-        progress = attempt.progress().map(text::progress).orElse(null);
+        notes = codec.writeNotes(attempt.notes());
+        progress = attempt.progress().map(codec::writeProgress).orElse(null);
         movedAt = attempt.movedAt();
         stalled = attempt.stalled();
-        setbacks = text.setbacks(attempt.setbacks());
+        setbacks = codec.writeFailureCounters(attempt.setbacks());
     }
 
-    Attempt attempt(AttemptText text) {
+    Attempt toAttempt(AttemptJsonCodec codec) {
         return new Attempt(
                 new StepId(key.step()),
                 Direction.valueOf(key.direction()),
@@ -96,10 +96,10 @@ class AttemptRow {
                 startedAt,
                 Optional.ofNullable(endedAt),
                 Optional.ofNullable(result).map(Result::valueOf),
-                text.notes(notes),
-                Optional.ofNullable(progress).map(text::progress),
+                codec.readNotes(notes),
+                Optional.ofNullable(progress).map(codec::readProgress),
                 movedAt == null ? startedAt : movedAt,
                 stalled,
-                text.setbacks(setbacks));
+                codec.readFailureCounters(setbacks));
     }
 }

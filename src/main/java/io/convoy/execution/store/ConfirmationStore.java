@@ -13,23 +13,23 @@ import java.util.Optional;
 @ApplicationScoped
 public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow, ConfirmationRow.Key> {
 
-    public Optional<String> commentOf(Asked asked) {
-        return findByIdOptional(key(asked)).map(row -> row.comment + " (" + row.confirmedBy + ")");
+    public Optional<String> findComment(GateId gate) {
+        return findByIdOptional(toRowKey(gate)).map(row -> row.comment + " (" + row.confirmedBy + ")");
     }
 
     /** Stores an answer. Only the first answer to a gate counts; later ones are ignored. */
-    public void confirm(Asked asked, String comment, Actor by, Instant now) {
-        ConfirmationRow.Key key = key(asked);
+    public void confirm(GateId gate, String comment, Actor actor, Instant now) {
+        ConfirmationRow.Key key = toRowKey(gate);
         if (findById(key) == null) {
-            persist(new ConfirmationRow(key, comment, by.name(), now));
+            persist(new ConfirmationRow(key, comment, actor.name(), now));
         }
     }
 
     /** Identifies the gate of a step, or of its undo step, in a run. */
-    public record Asked(RunId run, StepId step, Direction direction) {}
+    public record GateId(RunId run, StepId step, Direction direction) {}
 
-    private static ConfirmationRow.Key key(Asked asked) {
+    private static ConfirmationRow.Key toRowKey(GateId gate) {
         return new ConfirmationRow.Key(
-                asked.run().value(), asked.step().value(), asked.direction().name());
+                gate.run().value(), gate.step().value(), gate.direction().name());
     }
 }

@@ -41,16 +41,16 @@ public final class JsonNotes implements RunNotes {
 
     @Override
     public synchronized <N extends Record> List<N> findAll(String prefix, Class<N> type) {
-        return current(prefix).values().stream().map(json -> read(json, type)).toList();
+        return listCurrent(prefix).values().stream().map(json -> read(json, type)).toList();
     }
 
     @Override
-    public synchronized void keep(String key, Record note) {
-        changes.put(key, Optional.of(JsonMemory.write(note)));
+    public synchronized void put(String key, Record note) {
+        changes.put(key, Optional.of(JsonStepMemory.write(note)));
     }
 
     @Override
-    public synchronized void forget(String key) {
+    public synchronized void remove(String key) {
         changes.put(key, Optional.empty());
     }
 
@@ -75,17 +75,17 @@ public final class JsonNotes implements RunNotes {
         }
     }
 
-    private Map<String, String> current(String prefix) {
+    private Map<String, String> listCurrent(String prefix) {
         load(prefix);
         Map<String, String> current = new TreeMap<>(stored);
-        changes.forEach((key, json) -> current.compute(key, (same, before) -> json.orElse(null)));
+        changes.forEach((key, json) -> current.compute(key, (unusedKey, previous) -> json.orElse(null)));
         current.keySet().removeIf(key -> !key.startsWith(prefix));
         return current;
     }
 
     private static <N> N read(String json, Class<N> type) {
         try {
-            return JsonMemory.read(json, type).orElseThrow();
+            return JsonStepMemory.read(json, type).orElseThrow();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A stored note of this run is not a valid " + type.getSimpleName(), e);
         }

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record RunReport(Run run, List<StepReport> steps) {
 
     /** The status of a step within a run. */
-    public enum Status {
+    public enum StepStatus {
         PENDING,
         UNDER_WAY,
         DONE,
@@ -26,7 +26,7 @@ public record RunReport(Run run, List<StepReport> steps) {
     }
 
     /** One step with its attempts, the forward attempts first. */
-    public record StepReport(PlannedStep planned, Status status, List<Attempt> attempts) {
+    public record StepReport(PlannedStep planned, StepStatus status, List<Attempt> attempts) {
         public StepReport {
             attempts = List.copyOf(attempts);
         }
@@ -47,38 +47,38 @@ public record RunReport(Run run, List<StepReport> steps) {
         List<StepReport> steps = new ArrayList<>();
         for (int i = 0; i < plan.steps().size(); i++) {
             PlannedStep planned = plan.steps().get(i);
-            List<Attempt> own = attempts.stream()
+            List<Attempt> stepAttempts = attempts.stream()
                     .filter(attempt -> attempt.step().equals(planned.id()))
                     .toList();
-            steps.add(new StepReport(planned, status(run, i, own), own));
+            steps.add(new StepReport(planned, determineStatus(run, i, stepAttempts), stepAttempts));
         }
         return new RunReport(run, steps);
     }
 
-    private static Status status(Run run, int index, List<Attempt> attempts) {
+    private static StepStatus determineStatus(Run run, int index, List<Attempt> attempts) {
         if (attempts.isEmpty()) {
-            return Status.PENDING;
+            return StepStatus.PENDING;
         }
-        Attempt last = attempts.get(attempts.size() - 1);
-        boolean complete = last.result().equals(Optional.of(Attempt.Result.DONE));
-        if (last.direction() == Direction.BACK) {
-            return complete ? Status.UNDONE : Status.UNDOING;
+        Attempt lastAttempt = attempts.get(attempts.size() - 1);
+        boolean isComplete = lastAttempt.result().equals(Optional.of(Attempt.Result.DONE));
+        if (lastAttempt.direction() == Direction.BACK) {
+            return isComplete ? StepStatus.UNDONE : StepStatus.UNDOING;
         }
-        return complete ? Status.DONE : unfinished(run, index, last.isOpen());
+        return isComplete ? StepStatus.DONE : statusOfUnfinishedStep(run, index, lastAttempt.isOpen());
     }
 
     /**
      * Returns the status of a step that was started but not completed. Once a rollback has passed it, it counts as
      * pending again.
      */
-    private static Status unfinished(Run run, int index, boolean isOpen) {
-        if (!(run.state() instanceof Active at)) {
-            return run.state() instanceof RunState.Abandoned ? Status.FAILED : Status.PENDING;
+    private static StepStatus statusOfUnfinishedStep(Run run, int index, boolean isOpen) {
+        if (!(run.state() instanceof Active state)) {
+            return run.state() instanceof RunState.Abandoned ? StepStatus.FAILED : StepStatus.PENDING;
         }
-        if (at.direction() == Direction.BACK) {
-            return at.step() == index ? Status.UNDOING : Status.PENDING;
+        if (state.direction() == Direction.BACK) {
+            return state.step() == index ? StepStatus.UNDOING : StepStatus.PENDING;
         }
-        boolean failed = at.step() == index && at instanceof RunState.NeedsAttention && !isOpen;
-        return failed ? Status.FAILED : Status.UNDER_WAY;
+        boolean hasFailed = state.step() == index && state instanceof RunState.NeedsAttention && !isOpen;
+        return hasFailed ? StepStatus.FAILED : StepStatus.UNDER_WAY;
     }
 }

@@ -65,7 +65,7 @@ class RunRow {
     /** The drift that has been detected but not yet reported to the operator, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
-    String differences = DifferenceText.NONE;
+    String differences = DifferenceJsonCodec.EMPTY_LIST;
 
     @Column
     @Nullable
@@ -84,7 +84,7 @@ class RunRow {
         wave = run.wave();
         planRevision = run.planRevision();
         planDigest = run.planDigest().value();
-        state = columns.word();
+        state = columns.stateName();
         step = columns.step();
         direction = columns.direction();
         waitUntil = columns.waitUntil();
@@ -95,14 +95,14 @@ class RunRow {
         startedBy = run.startedBy().name();
     }
 
-    Run run() {
+    Run toRun() {
         return new Run(
                 new RunId(id),
                 new ClusterName(cluster),
                 wave,
                 planRevision,
                 new Digest(planDigest),
-                new StateColumns(state, step, direction, waitUntil, reason).state(),
+                new StateColumns(state, step, direction, waitUntil, reason).toRunState(),
                 epoch,
                 createdAt,
                 changedAt,

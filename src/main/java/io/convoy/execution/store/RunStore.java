@@ -13,7 +13,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunRequest;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.run.StaleEpoch;
+import io.convoy.execution.run.StaleEpochException;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
@@ -29,12 +29,12 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, UnreadableRowSource {
 
-    private static final String ACTIVE = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
+    private static final String ACTIVE_CONDITION = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
 
-    private final AttemptText text;
+    private final AttemptJsonCodec attemptCodec;
 
-    RunStore(AttemptText text) {
-        this.text = text;
+    RunStore(AttemptJsonCodec attemptCodec) {
+        this.attemptCodec = attemptCodec;
     }
 
     public void insert(Run run) {
@@ -43,69 +43,69 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     }
 
     public Optional<Run> findRun(RunId id) {
-        return findByIdOptional(id.value()).map(RunRow::run);
+        return findByIdOptional(id.value()).map(RunRow::toRun);
     }
 
     /** Returns all runs, newest first. */
     public List<Run> listRuns() {
-        return read(list("order by createdAt desc, id"));
+        return toReadableRuns(list("order by createdAt desc, id"));
     }
 
     /** Returns the cluster's runs, newest first. */
-    public List<Run> runsOf(ClusterName cluster) {
-        return read(list("cluster = ?1 order by createdAt desc, id", cluster.value()));
+    public List<Run> listRunsOf(ClusterName cluster) {
+        return toReadableRuns(list("cluster = ?1 order by createdAt desc, id", cluster.value()));
     }
 
-    public List<Run> succeededRuns(int most) {
-        return read(find("state = 'SUCCEEDED' order by changedAt desc, id")
-                .page(0, most)
+    public List<Run> listSucceededRuns(int limit) {
+        return toReadableRuns(find("state = 'SUCCEEDED' order by changedAt desc, id")
+                .page(0, limit)
                 .list());
     }
 
     /** Returns the latest run of each cluster. */
-    public Map<ClusterName, Run> latestRuns() {
+    public Map<ClusterName, Run> latestRunsByCluster() {
         List<RunRow> rows = list("""
                 from RunRow run
                 where createdAt = (select max(other.createdAt) from RunRow other where other.cluster = run.cluster)
                 """);
-        return read(rows).stream().collect(Collectors.toMap(Run::cluster, Function.identity(), (one, other) -> one));
+        return toReadableRuns(rows).stream().collect(Collectors.toMap(Run::cluster, Function.identity(), (first, other) -> first));
     }
 
-    public Optional<Run> latestRun(ClusterName cluster) {
+    public Optional<Run> findLatestRun(ClusterName cluster) {
         return find("cluster = ?1 order by createdAt desc, id", cluster.value())
                 .firstResultOptional()
-                .map(RunRow::run);
+                .map(RunRow::toRun);
     }
 
     /** Returns a sum over the epochs of all runs, which increases whenever a run is created or written. */
-    public long epochs() {
+    public long sumEpochs() {
         return getEntityManager()
                 .createQuery("select coalesce(sum(epoch + 1), 0) from RunRow", Long.class)
                 .getSingleResult();
     }
 
     /** Lists the active runs by id, which is the order in which a transaction must lock several of them. */
-    public List<Run> activeRuns() {
-        return read(list(ACTIVE + " order by id"));
+    public List<Run> listActiveRuns() {
+        return toReadableRuns(list(ACTIVE_CONDITION + " order by id"));
     }
 
     @Override
     public List<Unreadable> findUnreadableRows() {
-        return sifted(list(ACTIVE)).unreadable();
+        return readRows(list(ACTIVE_CONDITION)).unreadable();
     }
 
-    private static List<Run> read(List<RunRow> rows) {
-        return sifted(rows).values();
+    private static List<Run> toReadableRuns(List<RunRow> rows) {
+        return readRows(rows).values();
     }
 
-    private static PartialReadResult<Run> sifted(List<RunRow> rows) {
-        return PartialReadResult.readRows("run", rows.stream(), row -> row.cluster + "/" + row.id, RunRow::run);
+    private static PartialReadResult<Run> readRows(List<RunRow> rows) {
+        return PartialReadResult.readRows("run", rows.stream(), row -> row.cluster + "/" + row.id, RunRow::toRun);
     }
 
-    public Optional<Run> activeRun(ClusterName cluster) {
-        return find("cluster = ?1 and " + ACTIVE, cluster.value())
+    public Optional<Run> findActiveRun(ClusterName cluster) {
+        return find("cluster = ?1 and " + ACTIVE_CONDITION, cluster.value())
                 .firstResultOptional()
-                .map(RunRow::run);
+                .map(RunRow::toRun);
     }
 
     /**
@@ -114,12 +114,12 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
      * @return the run with its new epoch
      * @throws StaleEpochException if the run has been written meanwhile
      */
-    public Run write(Run run, RunState next, Instant now) {
-        StateColumns columns = StateColumns.of(next);
-        int written = update(
+    public Run writeState(Run run, RunState nextState, Instant now) {
+        StateColumns columns = StateColumns.of(nextState);
+        int updatedRows = update(
                 "state = ?1, step = ?2, direction = ?3, waitUntil = ?4, reason = ?5, changedAt = ?6,"
                         + " epoch = epoch + 1 where id = ?7 and epoch = ?8",
-                columns.word(),
+                columns.stateName(),
                 columns.step(),
                 columns.direction(),
                 columns.waitUntil(),
@@ -127,8 +127,8 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 now,
                 run.id().value(),
                 run.epoch());
-        if (written == 0) {
-            throw new StaleEpoch(run.id(), run.epoch());
+        if (updatedRows == 0) {
+            throw new StaleEpochException(run.id(), run.epoch());
         }
         return new Run(
                 run.id(),
@@ -136,7 +136,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 run.wave(),
                 run.planRevision(),
                 run.planDigest(),
-                next,
+                nextState,
                 run.epoch() + 1,
                 run.createdAt(),
                 now,
@@ -144,21 +144,21 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     }
 
     /** Stores an operator's request for the run's next poll. This does not change the run's epoch. */
-    public void request(RunId id, RunRequest request) {
+    public void saveRequest(RunId id, RunRequest request) {
         update(
                 "request = ?1, requestedBy = ?2 where id = ?3",
                 request.kind().name(),
-                request.by().name(),
+                request.actor().name(),
                 id.value());
     }
 
     /** Returns and clears the run's pending request, if any. */
     public Optional<RunRequest> takeRequest(RunId id) {
-        Optional<RunRequest> standing = findByIdOptional(id.value()).flatMap(RunStore::requestOf);
-        if (standing.isPresent()) {
+        Optional<RunRequest> pendingRequest = findByIdOptional(id.value()).flatMap(RunStore::requestOf);
+        if (pendingRequest.isPresent()) {
             update("request = null, requestedBy = null where id = ?1", id.value());
         }
-        return standing;
+        return pendingRequest;
     }
 
     private static Optional<RunRequest> requestOf(RunRow row) {
@@ -169,52 +169,52 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     }
 
     /** Returns the drift that has been detected for the run but not yet reported to the operator. */
-    public List<Difference> untold(RunId id) {
+    public List<Difference> findUnreportedDrift(RunId id) {
         return findByIdOptional(id.value())
-                .map(row -> DifferenceText.read(row.differences))
+                .map(row -> DifferenceJsonCodec.read(row.differences))
                 .orElse(List.of());
     }
 
     /** Returns all attempts of a run in the order in which they started. */
-    public List<Attempt> attempts(RunId run) {
-        return attempts("where key.run = ?1 order by startedAt, key.number", run.value());
+    public List<Attempt> listAttempts(RunId run) {
+        return queryAttempts("where key.run = ?1 order by startedAt, key.number", run.value());
     }
 
     /** Returns the attempts at one step in one direction, oldest first. */
-    public List<Attempt> attempts(RunId run, StepId step, Direction direction) {
-        return attempts(
+    public List<Attempt> listAttempts(RunId run, StepId step, Direction direction) {
+        return queryAttempts(
                 "where key.run = ?1 and key.step = ?2 and key.direction = ?3 order by key.number",
                 run.value(),
                 step.value(),
                 direction.name());
     }
 
-    private List<Attempt> attempts(String condition, Object... parameters) {
-        var query = entities().createQuery("from AttemptRow " + condition, AttemptRow.class);
+    private List<Attempt> queryAttempts(String condition, Object... parameters) {
+        var query = entityManager().createQuery("from AttemptRow " + condition, AttemptRow.class);
         for (int i = 0; i < parameters.length; i++) {
             query.setParameter(i + 1, parameters[i]);
         }
-        return query.getResultList().stream().map(row -> row.attempt(text)).toList();
+        return query.getResultList().stream().map(row -> row.toAttempt(attemptCodec)).toList();
     }
 
-    public void save(RunId run, Attempt attempt) {
-        entities().merge(new AttemptRow(run.value(), attempt, text));
+    public void saveAttempt(RunId run, Attempt attempt) {
+        entityManager().merge(new AttemptRow(run.value(), attempt, attemptCodec));
     }
 
-    public JsonMemory memory(RunId run, StepId step, Direction direction) {
-        return new JsonMemory(
-                Optional.ofNullable(entities().find(MemoryRow.class, MemoryRow.Key.of(run, step, direction)))
+    public JsonStepMemory loadMemory(RunId run, StepId step, Direction direction) {
+        return new JsonStepMemory(
+                Optional.ofNullable(entityManager().find(MemoryRow.class, MemoryRow.Key.of(run, step, direction)))
                         .map(row -> row.memory));
     }
 
-    public void remember(RunId run, StepId step, Direction direction, Optional<String> memory) {
+    public void saveMemory(RunId run, StepId step, Direction direction, Optional<String> memory) {
         MemoryRow.Key key = MemoryRow.Key.of(run, step, direction);
         memory.ifPresentOrElse(
-                text -> entities().merge(new MemoryRow(key, text)),
-                () -> Optional.ofNullable(entities().find(MemoryRow.class, key)).ifPresent(entities()::remove));
+                json -> entityManager().merge(new MemoryRow(key, json)),
+                () -> Optional.ofNullable(entityManager().find(MemoryRow.class, key)).ifPresent(entityManager()::remove));
     }
 
-    private EntityManager entities() {
+    private EntityManager entityManager() {
         return getEntityManager();
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a {@link RunState} to and from the columns of the {@code run} table. */
 public record StateColumns(
-        String word, int step, String direction, @Nullable Instant waitUntil, String reason) {
+        String stateName, int step, String direction, @Nullable Instant waitUntil, String reason) {
 
     public static StateColumns of(RunState state) {
         int step = state instanceof Active active ? active.step() : 0;
@@ -18,19 +18,19 @@ public record StateColumns(
         return new StateColumns(state.word(), step, direction.name(), until, state.reason());
     }
 
-    public RunState state() {
-        Direction way = Direction.valueOf(direction);
-        return switch (word) {
+    public RunState toRunState() {
+        Direction parsedDirection = Direction.valueOf(direction);
+        return switch (stateName) {
             case "PENDING" -> new RunState.Pending();
             case "RUNNING" -> new RunState.Running(step);
-            case "WAITING" -> new RunState.Waiting(step, way, Objects.requireNonNull(waitUntil), reason);
-            case "PAUSED" -> new RunState.Paused(step, way, reason);
+            case "WAITING" -> new RunState.Waiting(step, parsedDirection, Objects.requireNonNull(waitUntil), reason);
+            case "PAUSED" -> new RunState.Paused(step, parsedDirection, reason);
             case "ROLLING_BACK" -> new RunState.RollingBack(step);
-            case "NEEDS_ATTENTION" -> new RunState.NeedsAttention(step, way, reason);
+            case "NEEDS_ATTENTION" -> new RunState.NeedsAttention(step, parsedDirection, reason);
             case "SUCCEEDED" -> new RunState.Succeeded();
             case "ROLLED_BACK" -> new RunState.RolledBack();
             case "ABANDONED" -> new RunState.Abandoned(reason);
-            default -> throw new IllegalStateException("The database holds a run in the unknown state " + word);
+            default -> throw new IllegalStateException("The database holds a run in the unknown state " + stateName);
         };
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record Delivery(
         long number,
-        String message,
+        String messageId,
         String type,
         String subject,
         String receiver,
@@ -27,10 +27,10 @@ public record Delivery(
         Optional<StepId> step,
         int attempt,
         Instant sentAt,
-        Optional<End> end) {
+        Optional<DeliveryResult> result) {
 
     /** How Convoy interpreted the response. */
-    public enum Verdict {
+    public enum DeliveryVerdict {
         AGREED,
         NOT_YET,
         REFUSED,
@@ -43,20 +43,20 @@ public record Delivery(
      * @param status the HTTP status; empty if there was no response
      * @param responseText the receiver's text, truncated, or the reason why there was no usable response
      */
-    public record End(Duration took, Optional<Integer> status, Verdict verdict, String said) {
+    public record DeliveryResult(Duration duration, Optional<Integer> status, DeliveryVerdict verdict, String responseText) {
 
-        static End of(Duration took, WebhookAnswer answer) {
+        static DeliveryResult of(Duration duration, WebhookAnswer answer) {
             if (answer instanceof WebhookAnswer.Agreed agreed) {
-                return new End(took, Optional.of(agreed.status()), Verdict.AGREED, "");
+                return new DeliveryResult(duration, Optional.of(agreed.status()), DeliveryVerdict.AGREED, "");
             }
             if (answer instanceof WebhookAnswer.NotYet notYet) {
-                return new End(took, Optional.of(notYet.status()), Verdict.NOT_YET, notYet.reason());
+                return new DeliveryResult(duration, Optional.of(notYet.status()), DeliveryVerdict.NOT_YET, notYet.reason());
             }
             if (answer instanceof WebhookAnswer.Refused refused) {
-                return new End(took, Optional.of(refused.status()), Verdict.REFUSED, refused.said());
+                return new DeliveryResult(duration, Optional.of(refused.status()), DeliveryVerdict.REFUSED, refused.responseText());
             }
             WebhookAnswer.Failed failed = (WebhookAnswer.Failed) answer;
-            return new End(took, failed.status(), Verdict.FAILED, failed.reason());
+            return new DeliveryResult(duration, failed.status(), DeliveryVerdict.FAILED, failed.reason());
         }
     }
 }

@@ -67,11 +67,11 @@ class DeliveryRow {
 
     protected DeliveryRow() {}
 
-    DeliveryRow(HookReceiver to, HookEvent event, int attempt, Instant now) {
+    DeliveryRow(HookReceiver hookReceiver, HookEvent event, int attempt, Instant now) {
         message = event.id();
         type = event.type();
         subject = event.subject();
-        receiver = to.url().value();
+        receiver = hookReceiver.url().value();
         run = event.run().map(RunId::value).orElse(null);
         step = event.step().map(StepId::value).orElse(null);
         this.attempt = attempt;
@@ -79,14 +79,14 @@ class DeliveryRow {
         said = "";
     }
 
-    void end(Delivery.End end) {
-        endedAt = sentAt.plus(end.took());
-        status = end.status().orElse(null);
-        verdict = end.verdict().name();
-        said = end.said();
+    void setResult(Delivery.DeliveryResult result) {
+        endedAt = sentAt.plus(result.duration());
+        status = result.status().orElse(null);
+        verdict = result.verdict().name();
+        said = result.responseText();
     }
 
-    Delivery delivery() {
+    Delivery toDelivery() {
         return new Delivery(
                 number == null ? 0 : number,
                 message,
@@ -97,14 +97,14 @@ class DeliveryRow {
                 Optional.ofNullable(step).map(StepId::new),
                 attempt,
                 sentAt,
-                Optional.ofNullable(endedAt).map(this::endOf));
+                Optional.ofNullable(endedAt).map(this::toResult));
     }
 
-    private Delivery.End endOf(Instant ended) {
-        return new Delivery.End(
-                Duration.between(sentAt, ended),
+    private Delivery.DeliveryResult toResult(Instant endTime) {
+        return new Delivery.DeliveryResult(
+                Duration.between(sentAt, endTime),
                 Optional.ofNullable(status),
-                Delivery.Verdict.valueOf(String.valueOf(verdict)),
+                Delivery.DeliveryVerdict.valueOf(String.valueOf(verdict)),
                 said);
     }
 }

@@ -15,17 +15,17 @@ public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
 
     /** Records a delivery in its own transaction, so that the record survives a crash during sending. */
     @Transactional(TxType.REQUIRES_NEW)
-    public Delivery begin(HookReceiver receiver, HookEvent event, Instant now) {
-        long before = count(
+    public Delivery recordStart(HookReceiver receiver, HookEvent event, Instant now) {
+        long previousAttempts = count(
                 "message = ?1 and receiver = ?2", event.id(), receiver.url().value());
-        DeliveryRow row = new DeliveryRow(receiver, event, (int) before + 1, now.truncatedTo(ChronoUnit.MICROS));
+        DeliveryRow row = new DeliveryRow(receiver, event, (int) previousAttempts + 1, now.truncatedTo(ChronoUnit.MICROS));
         persist(row);
-        return row.delivery();
+        return row.toDelivery();
     }
 
     @Transactional(TxType.REQUIRES_NEW)
-    public void end(Delivery begun, Delivery.End end) {
-        findById(begun.number()).end(end);
+    public void recordResult(Delivery delivery, Delivery.DeliveryResult result) {
+        findById(delivery.number()).setResult(result);
     }
 
     /**
@@ -34,9 +34,9 @@ public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
      * @param beforeNumber only deliveries with a lower number are returned
      */
     @Transactional
-    public List<Delivery> ofRun(RunId run, long before, int limit) {
-        return find("run = ?1 and number < ?2 order by number desc", run.value(), before).range(0, limit - 1).stream()
-                .map(DeliveryRow::delivery)
+    public List<Delivery> listByRun(RunId run, long beforeNumber, int limit) {
+        return find("run = ?1 and number < ?2 order by number desc", run.value(), beforeNumber).range(0, limit - 1).stream()
+                .map(DeliveryRow::toDelivery)
                 .toList();
     }
 }

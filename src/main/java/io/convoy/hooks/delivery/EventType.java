@@ -24,30 +24,30 @@ public enum EventType {
     AUDIT_CHECKPOINT("audit.checkpoint");
 
     /** The audit actions, separated by spaces. */
-    private final String acts;
+    private final String auditActions;
 
-    EventType(String acts) {
-        this.acts = acts;
+    EventType(String auditActions) {
+        this.auditActions = auditActions;
     }
 
     /**
      * Returns the event types that an audit action produces. A step's event comes before the event of the run that the
      * step ends.
      */
-    public static List<EventType> of(String act) {
+    public static List<EventType> forAuditAction(String action) {
         return Arrays.stream(values())
-                .filter(type -> List.of(type.acts.split(" ")).contains(act))
+                .filter(type -> List.of(type.auditActions.split(" ")).contains(action))
                 .sorted((a, b) ->
                         Boolean.compare(b.name().startsWith("STEP"), a.name().startsWith("STEP")))
                 .toList();
     }
 
-    public static List<String> words() {
-        return Arrays.stream(values()).map(EventType::word).toList();
+    public static List<String> listWireNames() {
+        return Arrays.stream(values()).map(EventType::wireName).toList();
     }
 
     /** Returns the name used in subscriptions and events, for example {@code run.needs-attention}. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT).replaceFirst("_", ".").replace('_', '-');
     }
 
@@ -55,8 +55,8 @@ public enum EventType {
      * Returns whether the pattern matches this type. A pattern is an exact name, {@code *}, or a prefix followed by
      * {@code .*}.
      */
-    public boolean matches(String wish) {
-        boolean family = wish.endsWith(".*") && word().startsWith(wish.substring(0, wish.length() - 1));
-        return family || wish.equals("*") || wish.equals(word());
+    public boolean matches(String pattern) {
+        boolean matchesPrefix = pattern.endsWith(".*") && wireName().startsWith(pattern.substring(0, pattern.length() - 1));
+        return matchesPrefix || pattern.equals("*") || pattern.equals(wireName());
     }
 }

@@ -1,8 +1,8 @@
 package io.convoy.hooks.delivery;
 
 import io.convoy.base.DurationText;
-import io.convoy.hooks.delivery.HookReply.Answered;
-import io.convoy.hooks.delivery.HookReply.NoAnswer;
+import io.convoy.hooks.delivery.HookReply.Response;
+import io.convoy.hooks.delivery.HookReply.NoResponse;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.nio.charset.StandardCharsets;
@@ -29,30 +29,30 @@ import org.apache.hc.core5.util.TimeValue;
  */
 final class HookClient {
 
-    static final int MOST_READ = 64 * 1024;
-    private static final int CONNECTIONS = 256;
-    private static final Http1Config HEAD =
+    static final int MAX_BODY_BYTES = 64 * 1024;
+    private static final int MAX_CONNECTIONS = 256;
+    private static final Http1Config HEADER_LIMITS =
             Http1Config.custom().setMaxLineLength(8192).setMaxHeaderCount(100).build();
 
-    private final DnsResolver route;
-    private final Duration patience;
+    private final DnsResolver resolver;
+    private final Duration timeout;
     private final CloseableHttpClient client;
 
-    HookClient(DnsResolver route, Duration patience) {
-        this.route = route;
-        this.patience = patience;
+    HookClient(DnsResolver resolver, Duration timeout) {
+        this.resolver = resolver;
+        this.timeout = timeout;
         this.client = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setDnsResolver(route)
+                        .setDnsResolver(resolver)
                         .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())
                         .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                                .http1Config(HEAD)
+                                .http1Config(HEADER_LIMITS)
                                 .build())
                         .setDefaultConnectionConfig(ConnectionConfig.custom()
                                 .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS)
                                 .build())
-                        .setMaxConnPerRoute(CONNECTIONS)
-                        .setMaxConnTotal(CONNECTIONS)
+                        .setMaxConnPerRoute(MAX_CONNECTIONS)
+                        .setMaxConnTotal(MAX_CONNECTIONS)
                         .build())
                 .setProxySelector(ProxySelector.getDefault())
                 .disableRedirectHandling()
@@ -63,49 +63,49 @@ final class HookClient {
     }
 
     HookReply send(HttpPost request) {
-        CompletableFuture<Boolean> late =
-                new CompletableFuture<Boolean>().completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS);
-        var unused = late.thenAccept(isLate -> hangUpIf(isLate, request));
+        CompletableFuture<Boolean> timedOut =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = timedOut.thenAccept(hasTimedOut -> cancelIf(hasTimedOut, request));
         try {
             // Check the host explicitly, because with a proxy the client resolves only the proxy's name.
-            route.resolve(request.getAuthority().getHostName());
-            return answer(request);
+            resolver.resolve(request.getAuthority().getHostName());
+            return execute(request);
         } catch (IOException e) {
-            return late.isDone()
-                    ? tooLate()
-                    : new NoAnswer("no answer: " + e.getClass().getSimpleName());
+            return timedOut.isDone()
+                    ? timeoutReply()
+                    : new NoResponse("no answer: " + e.getClass().getSimpleName());
         } catch (IllegalStateException e) {
             // The resolver rejected the address, or the connection was cancelled while it was being opened.
-            return late.isDone() ? tooLate() : new NoAnswer(String.valueOf(e.getMessage()));
+            return timedOut.isDone() ? timeoutReply() : new NoResponse(String.valueOf(e.getMessage()));
         } finally {
-            late.complete(false);
+            timedOut.complete(false);
         }
     }
 
-    private NoAnswer tooLate() {
-        return new NoAnswer("no answer within " + DurationText.format(patience));
+    private NoResponse timeoutReply() {
+        return new NoResponse("no answer within " + DurationText.format(timeout));
     }
 
     /**
      * Sends the request and reads the body up to the size limit. The response is not closed, because that would read
      * the rest of the body; the connection is released at the end of the body or by cancelling.
      */
-    private Answered answer(HttpPost request) throws IOException {
-        ClassicHttpResponse answer = client.executeOpen(null, request, null);
-        byte[] body = answer.getEntity() == null
+    private Response execute(HttpPost request) throws IOException {
+        ClassicHttpResponse response = client.executeOpen(null, request, null);
+        byte[] body = response.getEntity() == null
                 ? new byte[0]
-                : answer.getEntity().getContent().readNBytes(MOST_READ + 1);
-        boolean cut = body.length > MOST_READ;
-        hangUpIf(cut, request);
-        return new Answered(
-                answer.getCode(),
-                Optional.ofNullable(answer.getFirstHeader("Retry-After")).map(Header::getValue),
-                new String(body, 0, Math.min(body.length, MOST_READ), StandardCharsets.UTF_8),
-                cut);
+                : response.getEntity().getContent().readNBytes(MAX_BODY_BYTES + 1);
+        boolean truncated = body.length > MAX_BODY_BYTES;
+        cancelIf(truncated, request);
+        return new Response(
+                response.getCode(),
+                Optional.ofNullable(response.getFirstHeader("Retry-After")).map(Header::getValue),
+                new String(body, 0, Math.min(body.length, MAX_BODY_BYTES), StandardCharsets.UTF_8),
+                truncated);
     }
 
-    private static void hangUpIf(boolean enough, HttpPost request) {
-        if (enough) {
+    private static void cancelIf(boolean condition, HttpPost request) {
+        if (condition) {
             request.cancel();
         }
     }

@@ -12,8 +12,8 @@ public sealed interface HookReply {
      * @param body at most the first {@link HookClient#MAX_BODY_BYTES} bytes of the body
      * @param truncated whether the body was longer
      */
-    record Answered(int status, Optional<String> retryAfter, String body, boolean cut) implements HookReply {}
+    record Response(int status, Optional<String> retryAfter, String body, boolean truncated) implements HookReply {}
 
     /** No response was received. The reason contains no part of the URL. */
-    record NoAnswer(String reason) implements HookReply {}
+    record NoResponse(String reason) implements HookReply {}
 }

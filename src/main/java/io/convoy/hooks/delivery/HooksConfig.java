@@ -47,10 +47,10 @@ public interface HooksConfig {
     boolean loopback();
 
     /** The subscribers to events, in addition to those in the program. */
-    List<Subscriber> subscribers();
+    List<SubscriberConfig> subscribers();
 
     /** One subscriber. See {@link io.convoy.hooks.subscriptions.HookSubscription} for the meaning of its properties. */
-    interface Subscriber {
+    interface SubscriberConfig {
 
         String url();
 

@@ -20,8 +20,8 @@ final class SigningKeys {
 
     private static final String PREFIX = "whsec_";
     private static final String ALGORITHM = "HmacSHA256";
-    private static final int SHORTEST = 24;
-    private static final int LONGEST = 64;
+    private static final int MIN_KEY_BYTES = 24;
+    private static final int MAX_KEY_BYTES = 64;
 
     private final List<SecretKeySpec> keys;
 
@@ -37,20 +37,20 @@ final class SigningKeys {
      */
     static SigningKeys parse(String secret) {
         return new SigningKeys(Arrays.stream(secret.strip().split("\\s+"))
-                .map(SigningKeys::key)
+                .map(SigningKeys::parseKey)
                 .toList());
     }
 
-    private static SecretKeySpec key(String text) {
-        byte[] key = text.startsWith(PREFIX) ? decoded(text.substring(PREFIX.length())) : new byte[0];
-        if (key.length < SHORTEST || key.length > LONGEST) {
-            throw new IllegalArgumentException("a signing key is " + PREFIX + " and the Base64 of " + SHORTEST + " to "
-                    + LONGEST + " random bytes; several are separated by white space");
+    private static SecretKeySpec parseKey(String text) {
+        byte[] key = text.startsWith(PREFIX) ? decodeOrEmpty(text.substring(PREFIX.length())) : new byte[0];
+        if (key.length < MIN_KEY_BYTES || key.length > MAX_KEY_BYTES) {
+            throw new IllegalArgumentException("a signing key is " + PREFIX + " and the Base64 of " + MIN_KEY_BYTES + " to "
+                    + MAX_KEY_BYTES + " random bytes; several are separated by white space");
         }
         return new SecretKeySpec(key, ALGORITHM);
     }
 
-    private static byte[] decoded(String base64) {
+    private static byte[] decodeOrEmpty(String base64) {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
@@ -67,12 +67,12 @@ final class SigningKeys {
      * Returns the value of the {@code webhook-signature} header: for each key, {@code v1,} followed by the signature in
      * Base64.
      */
-    String sign(String id, Instant at, byte[] body) {
-        byte[] prefix = (id + "." + at.getEpochSecond() + ".").getBytes(StandardCharsets.UTF_8);
-        return keys.stream().map(key -> "v1," + signature(key, prefix, body)).collect(Collectors.joining(" "));
+    String sign(String id, Instant timestamp, byte[] body) {
+        byte[] prefix = (id + "." + timestamp.getEpochSecond() + ".").getBytes(StandardCharsets.UTF_8);
+        return keys.stream().map(key -> "v1," + computeSignature(key, prefix, body)).collect(Collectors.joining(" "));
     }
 
-    private static String signature(SecretKeySpec key, byte[] prefix, byte[] body) {
+    private static String computeSignature(SecretKeySpec key, byte[] prefix, byte[] body) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);

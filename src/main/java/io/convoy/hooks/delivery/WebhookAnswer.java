@@ -22,7 +22,7 @@ public sealed interface WebhookAnswer {
      *
      * @param responseText the receiver's text, truncated; may be empty
      */
-    record Refused(int status, String said) implements WebhookAnswer {}
+    record Refused(int status, String responseText) implements WebhookAnswer {}
 
     /**
      * This attempt produced no usable answer.

@@ -14,17 +14,17 @@ import java.util.Optional;
  */
 public record WebhookCall(ClusterName cluster, RunId run, StepId step, String direction, String purpose) {
 
-    static final String TYPE = "io.convoy.step.asked";
+    static final String EVENT_TYPE = "io.convoy.step.asked";
 
     /** Returns the message id, which stays the same across attempts and restarts. */
-    String id() {
+    String messageId() {
         return run + "/" + step + "/" + direction;
     }
 
-    HookEvent event() {
+    HookEvent toEvent() {
         return new HookEvent(
-                id(),
-                TYPE,
+                messageId(),
+                EVENT_TYPE,
                 cluster.value(),
                 Optional.empty(),
                 Optional.of(run),

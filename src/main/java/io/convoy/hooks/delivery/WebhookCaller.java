@@ -6,14 +6,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 public class WebhookCaller {
 
-    private final HookCaller caller;
+    private final HookDeliverer deliverer;
 
-    WebhookCaller(HookCaller caller) {
-        this.caller = caller;
+    WebhookCaller(HookDeliverer deliverer) {
+        this.deliverer = deliverer;
     }
 
     /** Calls the webhook once. Returns within {@code convoy.hooks.webhook-timeout}. */
     public WebhookAnswer call(HookReceiver receiver, WebhookCall call) {
-        return caller.tell(receiver, call.event(), AnswerReader::read);
+        return deliverer.deliver(receiver, call.toEvent(), WebhookAnswerParser::parseDecision);
     }
 }

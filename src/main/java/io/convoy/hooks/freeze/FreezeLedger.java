@@ -31,7 +31,7 @@ class FreezeLedger {
 
     private final FreezeStore freezes;
     private final OperatorFreezeStore operatorFreezes;
-    private final OriginalStore originals;
+    private final OriginalGuardrailStore originals;
     private final ClusterLock lock;
     private final AuditLog audit;
     private final Clock clock;
@@ -39,7 +39,7 @@ class FreezeLedger {
     FreezeLedger(
             FreezeStore freezes,
             OperatorFreezeStore operatorFreezes,
-            OriginalStore originals,
+            OriginalGuardrailStore originals,
             ClusterLock lock,
             AuditLog audit,
             Clock clock) {
@@ -52,56 +52,56 @@ class FreezeLedger {
     }
 
     @Transactional(TxType.REQUIRES_NEW)
-    Optional<SchemaFreeze> of(ClusterName cluster) {
-        return freezes.of(cluster);
+    Optional<SchemaFreeze> findFreeze(ClusterName cluster) {
+        return freezes.findByCluster(cluster);
     }
 
     @Transactional(TxType.REQUIRES_NEW)
-    List<SchemaFreeze> all() {
-        return freezes.all();
+    List<SchemaFreeze> listFreezes() {
+        return freezes.listFreezes();
     }
 
     @Transactional(TxType.REQUIRES_NEW)
     boolean hasOperatorFreeze(ClusterName cluster) {
-        return operatorFreezes.of(cluster).isPresent();
+        return operatorFreezes.findByCluster(cluster).isPresent();
     }
 
     /** Stores the run's request for a freeze. No permit is granted or renewed after this method returns. */
     @Transactional(TxType.REQUIRES_NEW)
-    void request(ClusterName cluster, RunId run, String reason) {
-        lock.book(cluster);
-        Optional<SchemaFreeze> standing = freezes.of(cluster);
-        if (standing.isEmpty()) {
+    void requestFreeze(ClusterName cluster, RunId run, String reason) {
+        lock.lockPermits(cluster);
+        Optional<SchemaFreeze> existing = freezes.findByCluster(cluster);
+        if (existing.isEmpty()) {
             freezes.insert(SchemaFreeze.requested(cluster, run, reason, now()));
-            record("schema-freeze.requested", cluster, run, Map.of("reason", reason));
+            recordAudit("schema-freeze.requested", cluster, run, Map.of("reason", reason));
             return;
         }
-        SchemaFreeze freeze = standing.orElseThrow();
+        SchemaFreeze freeze = existing.orElseThrow();
         if (!freeze.belongsTo(run)) {
             throw Refusal.conflict("The schema of " + cluster + " is frozen by run " + freeze.run() + " ("
                     + freeze.reason() + "); run " + run + " can freeze it when that one has released it");
         }
         if (freeze.isReleasing()) {
-            freezes.write(freeze.requestedAgain());
-            record("schema-freeze.requested", cluster, run, Map.of("reason", reason));
+            freezes.updateState(freeze.asRequestedAgain());
+            recordAudit("schema-freeze.requested", cluster, run, Map.of("reason", reason));
         }
     }
 
     /** Throws if the run has no freeze, or if its freeze is being released. */
     @Transactional(TxType.REQUIRES_NEW)
-    void checkMayBind(ClusterName cluster, RunId run) {
-        if (required(cluster, run).isReleasing()) {
+    void requireEnforceable(ClusterName cluster, RunId run) {
+        if (requireFreeze(cluster, run).isReleasing()) {
             throw Refusal.conflict("The schema freeze of " + cluster + " is being released: request it again");
         }
     }
 
     @Transactional(TxType.REQUIRES_NEW)
-    void enforced(ClusterName cluster, RunId run, int nodes) {
-        lock.book(cluster);
-        SchemaFreeze freeze = required(cluster, run);
+    void markEnforced(ClusterName cluster, RunId run, int nodeCount) {
+        lock.lockPermits(cluster);
+        SchemaFreeze freeze = requireFreeze(cluster, run);
         if (freeze.state() == FreezeState.REQUESTED) {
-            freezes.write(freeze.enforced(now()));
-            record("schema-freeze.enforced", cluster, run, Map.of("nodes", nodes));
+            freezes.updateState(freeze.asEnforced(now()));
+            recordAudit("schema-freeze.enforced", cluster, run, Map.of("nodes", nodeCount));
         }
     }
 
@@ -111,33 +111,33 @@ class FreezeLedger {
      */
     @Transactional(TxType.REQUIRES_NEW)
     boolean beginRelease(ClusterName cluster, RunId run) {
-        lock.book(cluster);
-        Optional<SchemaFreeze> own = freezes.of(cluster).filter(freeze -> freeze.belongsTo(run));
-        own.filter(freeze -> !freeze.isReleasing()).map(SchemaFreeze::releasing).ifPresent(freezes::write);
-        return own.isPresent();
+        lock.lockPermits(cluster);
+        Optional<SchemaFreeze> runFreeze = freezes.findByCluster(cluster).filter(freeze -> freeze.belongsTo(run));
+        runFreeze.filter(freeze -> !freeze.isReleasing()).map(SchemaFreeze::asReleasing).ifPresent(freezes::updateState);
+        return runFreeze.isPresent();
     }
 
     /** Deletes the freeze and the stored original settings, except those of unreachable nodes. */
     @Transactional(TxType.REQUIRES_NEW)
-    void released(ClusterName cluster, RunId run, Collection<String> unreachable, String why) {
-        lock.book(cluster);
-        freezes.remove(required(cluster, run));
-        originals.forgetAllBut(cluster, unreachable);
-        record("schema-freeze.released", cluster, run, Map.of("why", why, "notReached", List.copyOf(unreachable)));
+    void completeRelease(ClusterName cluster, RunId run, Collection<String> unreachableNodes, String reason) {
+        lock.lockPermits(cluster);
+        freezes.remove(requireFreeze(cluster, run));
+        originals.deleteAllExcept(cluster, unreachableNodes);
+        recordAudit("schema-freeze.released", cluster, run, Map.of("why", reason, "notReached", List.copyOf(unreachableNodes)));
     }
 
     /**
      * Ends the run's freeze but keeps the nodes' original settings, which are restored when the operator's freeze ends.
      */
     @Transactional(TxType.REQUIRES_NEW)
-    void handOverToOperator(ClusterName cluster, RunId run, String why) {
-        lock.book(cluster);
-        freezes.remove(required(cluster, run));
-        record(
+    void handOverToOperator(ClusterName cluster, RunId run, String reason) {
+        lock.lockPermits(cluster);
+        freezes.remove(requireFreeze(cluster, run));
+        recordAudit(
                 "schema-freeze.released",
                 cluster,
                 run,
-                Map.of("why", why + "; an operator's freeze remains", "notReached", List.of()));
+                Map.of("why", reason + "; an operator's freeze remains", "notReached", List.of()));
     }
 
     /**
@@ -145,29 +145,29 @@ class FreezeLedger {
      * unreachable.
      */
     @Transactional(TxType.REQUIRES_NEW)
-    void leftoversSettled(ClusterName cluster, Collection<String> unreachable) {
-        lock.book(cluster);
-        if (freezes.of(cluster).isEmpty()) {
-            originals.forgetAllBut(cluster, unreachable);
+    void deleteRestoredOriginals(ClusterName cluster, Collection<String> unreachableNodes) {
+        lock.lockPermits(cluster);
+        if (freezes.findByCluster(cluster).isEmpty()) {
+            originals.deleteAllExcept(cluster, unreachableNodes);
         }
     }
 
     @Transactional(TxType.REQUIRES_NEW)
-    void reapplied(ClusterName cluster, RunId run, List<String> nodes) {
-        record("schema-freeze.reapplied", cluster, run, Map.of("nodes", nodes));
+    void recordReapplied(ClusterName cluster, RunId run, List<String> nodes) {
+        recordAudit("schema-freeze.reapplied", cluster, run, Map.of("nodes", nodes));
     }
 
-    private SchemaFreeze required(ClusterName cluster, RunId run) {
-        return freezes.of(cluster)
+    private SchemaFreeze requireFreeze(ClusterName cluster, RunId run) {
+        return freezes.findByCluster(cluster)
                 .filter(freeze -> freeze.belongsTo(run))
                 .orElseThrow(
                         () -> Refusal.conflict("Run " + run + " has no schema freeze of " + cluster + " (any more)"));
     }
 
-    private void record(String act, ClusterName cluster, RunId run, Map<String, ?> details) {
-        Map<String, Object> all = new TreeMap<>(details);
-        all.put("run", run.toString());
-        audit.record(Actor.CONVOY, act, "cluster:" + cluster, all);
+    private void recordAudit(String action, ClusterName cluster, RunId run, Map<String, ?> details) {
+        Map<String, Object> allDetails = new TreeMap<>(details);
+        allDetails.put("run", run.toString());
+        audit.record(Actor.CONVOY, action, "cluster:" + cluster, allDetails);
     }
 
     private Instant now() {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public sealed interface FreezeProgress {
 
     /** Returns whether the requested state has been reached. If not, the caller should retry later. */
-    default boolean isReached() {
+    default boolean isComplete() {
         return false;
     }
 
@@ -36,43 +36,43 @@ public sealed interface FreezeProgress {
     }
 
     /** The listed nodes still allow drops or are unreachable. All other nodes refuse drops. */
-    record NotEnforced(List<NodeGuard> nodes) implements FreezeProgress {
+    record NotEnforced(List<NodeGuardrails> nodes) implements FreezeProgress {
         public NotEnforced {
             nodes = List.copyOf(nodes);
         }
 
         @Override
         public String describe() {
-            return nodes.isEmpty() ? "No node of the cluster was found" : "Not frozen yet: " + named(nodes);
+            return nodes.isEmpty() ? "No node of the cluster was found" : "Not frozen yet: " + describeNodes(nodes);
         }
     }
 
     /** Every node refuses drops. */
-    record Enforced(List<NodeGuard> nodes) implements FreezeProgress {
+    record Enforced(List<NodeGuardrails> nodes) implements FreezeProgress {
         public Enforced {
             nodes = List.copyOf(nodes);
         }
 
         @Override
-        public boolean isReached() {
+        public boolean isComplete() {
             return true;
         }
 
         @Override
         public String describe() {
-            return Plurals.format(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: " + named(nodes);
+            return Plurals.format(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: " + describeNodes(nodes);
         }
     }
 
     /** The listed nodes are reachable but do not have their original settings yet. The freeze remains until they do. */
-    record NotReleased(List<NodeGuard> nodes) implements FreezeProgress {
+    record NotReleased(List<NodeGuardrails> nodes) implements FreezeProgress {
         public NotReleased {
             nodes = List.copyOf(nodes);
         }
 
         @Override
         public String describe() {
-            return "Still frozen: " + named(nodes);
+            return "Still frozen: " + describeNodes(nodes);
         }
     }
 
@@ -82,28 +82,28 @@ public sealed interface FreezeProgress {
      * @param unreachableNodes the nodes that could not be restored; a restart clears their freeze, and any that
      *     reappear without a restart are restored later
      */
-    record Released(List<NodeGuard> unreachable) implements FreezeProgress {
+    record Released(List<NodeGuardrails> unreachableNodes) implements FreezeProgress {
         public Released {
-            unreachable = List.copyOf(unreachable);
+            unreachableNodes = List.copyOf(unreachableNodes);
         }
 
         @Override
-        public boolean isReached() {
+        public boolean isComplete() {
             return true;
         }
 
         @Override
         public String describe() {
-            return unreachable.isEmpty()
+            return unreachableNodes.isEmpty()
                     ? "Every node has its original settings again"
-                    : "Every reachable node has its original settings again; not reachable: " + named(unreachable);
+                    : "Every reachable node has its original settings again; not reachable: " + describeNodes(unreachableNodes);
         }
     }
 
     /** The run's freeze is over, but the nodes keep refusing drops for an operator's freeze. */
     record HandedOver() implements FreezeProgress {
         @Override
-        public boolean isReached() {
+        public boolean isComplete() {
             return true;
         }
 
@@ -113,10 +113,10 @@ public sealed interface FreezeProgress {
         }
     }
 
-    private static String named(List<NodeGuard> nodes) {
+    private static String describeNodes(List<NodeGuardrails> nodes) {
         return nodes.stream()
-                .map(node -> node.unreachable()
-                        .map(why -> node.node() + " (not reachable: " + why + ")")
+                .map(node -> node.unreachableReason()
+                        .map(reason -> node.node() + " (not reachable: " + reason + ")")
                         .orElse(node.node()))
                 .collect(Collectors.joining(", "));
     }

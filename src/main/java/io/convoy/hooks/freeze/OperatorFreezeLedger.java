@@ -34,7 +34,7 @@ class OperatorFreezeLedger {
     }
 
     Optional<OperatorFreeze> find(ClusterName cluster) {
-        return store.of(cluster);
+        return store.findByCluster(cluster);
     }
 
     List<ClusterName> listClusters() {
@@ -42,38 +42,38 @@ class OperatorFreezeLedger {
     }
 
     /** Stores a freeze, replacing any existing one. No permit is granted or renewed after this method returns. */
-    OperatorFreeze set(ClusterName cluster, String reason, Instant until, Actor by) {
-        lock.book(cluster);
+    OperatorFreeze setFreeze(ClusterName cluster, String reason, Instant until, Actor actor) {
+        lock.lockPermits(cluster);
         Optional<Instant> enforcedAt =
-                store.of(cluster).filter(earlier -> !earlier.isOver(now())).flatMap(OperatorFreeze::enforcedAt);
-        OperatorFreeze freeze = new OperatorFreeze(cluster, reason, until, by, now(), enforcedAt);
+                store.findByCluster(cluster).filter(existing -> !existing.isExpired(now())).flatMap(OperatorFreeze::enforcedAt);
+        OperatorFreeze freeze = new OperatorFreeze(cluster, reason, until, actor, now(), enforcedAt);
         store.save(freeze);
         audit.record(
-                by, "operator-freeze.set", "cluster:" + cluster, Map.of("reason", reason, "until", until.toString()));
+                actor, "operator-freeze.set", "cluster:" + cluster, Map.of("reason", reason, "until", until.toString()));
         return freeze;
     }
 
-    void markEnforced(ClusterName cluster, int nodes) {
-        lock.book(cluster);
-        store.of(cluster).filter(freeze -> freeze.enforcedAt().isEmpty()).ifPresent(freeze -> {
-            store.save(freeze.enforced(now()));
-            audit.record(Actor.CONVOY, "operator-freeze.enforced", "cluster:" + cluster, Map.of("nodes", nodes));
+    void markEnforced(ClusterName cluster, int nodeCount) {
+        lock.lockPermits(cluster);
+        store.findByCluster(cluster).filter(freeze -> freeze.enforcedAt().isEmpty()).ifPresent(freeze -> {
+            store.save(freeze.withEnforcedAt(now()));
+            audit.record(Actor.CONVOY, "operator-freeze.enforced", "cluster:" + cluster, Map.of("nodes", nodeCount));
         });
     }
 
     /** Moves the end of the freeze to now. */
-    void lift(ClusterName cluster, Actor by) {
-        lock.book(cluster);
-        store.of(cluster).filter(freeze -> !freeze.isOver(now())).ifPresent(freeze -> {
+    void liftFreeze(ClusterName cluster, Actor actor) {
+        lock.lockPermits(cluster);
+        store.findByCluster(cluster).filter(freeze -> !freeze.isExpired(now())).ifPresent(freeze -> {
             store.save(freeze.endingAt(now()));
-            audit.record(by, "operator-freeze.lifted", "cluster:" + cluster, Map.of("reason", freeze.reason()));
+            audit.record(actor, "operator-freeze.lifted", "cluster:" + cluster, Map.of("reason", freeze.reason()));
         });
     }
 
     /** Removes the freeze if it has expired. A freeze that was set again in the meantime is kept. */
     void removeIfOver(ClusterName cluster) {
-        lock.book(cluster);
-        store.of(cluster).filter(freeze -> freeze.isOver(now())).ifPresent(freeze -> {
+        lock.lockPermits(cluster);
+        store.findByCluster(cluster).filter(freeze -> freeze.isExpired(now())).ifPresent(freeze -> {
             store.remove(cluster);
             audit.record(
                     Actor.CONVOY, "operator-freeze.ended", "cluster:" + cluster, Map.of("reason", freeze.reason()));

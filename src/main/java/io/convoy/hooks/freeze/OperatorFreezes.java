@@ -29,15 +29,15 @@ import org.jboss.logging.Logger;
 public class OperatorFreezes {
 
     private static final Logger LOG = Logger.getLogger(OperatorFreezes.class);
-    private static final Duration LONGEST = Duration.ofDays(14);
-    private static final int LONGEST_REASON = 200;
+    private static final Duration MAX_DURATION = Duration.ofDays(14);
+    private static final int MAX_REASON_LENGTH = 200;
 
     /** A placeholder run id, needed because each stored original setting names the run that changed it. */
     private static final RunId NO_RUN = new RunId(new UUID(0, 0));
 
     private final OperatorFreezeLedger ledger;
     private final FreezeLedger runFreezes;
-    private final GuardedNodes nodes;
+    private final GuardrailManager guardrails;
     private final SchemaPermits permits;
     private final ClusterLock lock;
     private final Clock clock;
@@ -45,13 +45,13 @@ public class OperatorFreezes {
     OperatorFreezes(
             OperatorFreezeLedger ledger,
             FreezeLedger runFreezes,
-            GuardedNodes nodes,
+            GuardrailManager guardrails,
             SchemaPermits permits,
             ClusterLock lock,
             Clock clock) {
         this.ledger = ledger;
         this.runFreezes = runFreezes;
-        this.nodes = nodes;
+        this.guardrails = guardrails;
         this.permits = permits;
         this.lock = lock;
         this.clock = clock;
@@ -66,13 +66,13 @@ public class OperatorFreezes {
     }
 
     /** Sets the freeze, or replaces its reason and end, and enforces it as far as possible now. */
-    public OperatorFreeze set(Cluster cluster, String reason, Instant until, Actor by) {
-        check(reason, until);
-        if (!nodes.canGuard(cluster)) {
+    public OperatorFreeze setFreeze(Cluster cluster, String reason, Instant until, Actor actor) {
+        validate(reason, until);
+        if (!guardrails.canGuard(cluster)) {
             throw Refusal.conflict("Convoy can freeze only the schema of a Cassandra cluster; " + cluster.name()
                     + " is a " + cluster.kind().word() + " cluster");
         }
-        OperatorFreeze freeze = ledger.set(cluster.name(), reason.strip(), until.truncatedTo(ChronoUnit.MILLIS), by);
+        OperatorFreeze freeze = ledger.setFreeze(cluster.name(), reason.strip(), until.truncatedTo(ChronoUnit.MILLIS), actor);
         tryToReconcile(cluster);
         return find(cluster.name()).orElse(freeze);
     }
@@ -82,24 +82,24 @@ public class OperatorFreezes {
      *
      * @return whether it is gone; otherwise the monitor keeps trying to restore the guardrails
      */
-    public boolean lift(Cluster cluster, Actor by) {
-        ledger.lift(cluster.name(), by);
+    public boolean liftFreeze(Cluster cluster, Actor actor) {
+        ledger.liftFreeze(cluster.name(), actor);
         if (find(cluster.name()).isPresent()) {
             tryToReconcile(cluster);
         }
         return find(cluster.name()).isEmpty();
     }
 
-    private void check(String reason, Instant until) {
-        if (reason.isBlank() || reason.length() > LONGEST_REASON) {
+    private void validate(String reason, Instant until) {
+        if (reason.isBlank() || reason.length() > MAX_REASON_LENGTH) {
             throw Refusal.invalidAt(
-                    "/reason", "Say in at most " + LONGEST_REASON + " characters why the schema is frozen");
+                    "/reason", "Say in at most " + MAX_REASON_LENGTH + " characters why the schema is frozen");
         }
         Instant now = clock.instant();
-        if (!until.isAfter(now) || until.isAfter(now.plus(LONGEST))) {
+        if (!until.isAfter(now) || until.isAfter(now.plus(MAX_DURATION))) {
             throw Refusal.invalidAt(
                     "/until",
-                    "A freeze must end in the future and within " + LONGEST.toDays() + " days (it is now "
+                    "A freeze must end in the future and within " + MAX_DURATION.toDays() + " days (it is now "
                             + DurationText.formatInstant(now) + "). Set it again to extend it");
         }
     }
@@ -110,7 +110,7 @@ public class OperatorFreezes {
      */
     private void tryToReconcile(Cluster cluster) {
         try {
-            lock.nodes(cluster.name(), () -> reconcile(cluster));
+            lock.withNodeLock(cluster.name(), () -> reconcile(cluster));
         } catch (RuntimeException e) {
             LOG.warnf(
                     "The guardrails of cluster %s could not be changed yet; Convoy tries again: %s",
@@ -119,8 +119,8 @@ public class OperatorFreezes {
     }
 
     /** Enforces the freeze on nodes that lack it, or ends it if its time is over. Skips a cluster whose nodes are being changed. */
-    public void tend(Cluster cluster) {
-        lock.nodesIfFree(cluster.name(), () -> reconcile(cluster));
+    public void reconcileIfIdle(Cluster cluster) {
+        lock.withNodeLockIfFree(cluster.name(), () -> reconcile(cluster));
     }
 
     /**
@@ -129,32 +129,32 @@ public class OperatorFreezes {
      */
     private boolean reconcile(Cluster cluster) {
         return find(cluster.name())
-                .map(freeze -> freeze.isOver(clock.instant()) ? end(cluster) : enforce(cluster))
+                .map(freeze -> freeze.isExpired(clock.instant()) ? endFreeze(cluster) : enforceFreeze(cluster))
                 .orElse(true);
     }
 
-    private boolean enforce(Cluster cluster) {
-        if (!permits.open(cluster.name()).isEmpty()) {
+    private boolean enforceFreeze(Cluster cluster) {
+        if (!permits.listOpen(cluster.name()).isEmpty()) {
             return false;
         }
-        List<NodeGuard> guards = nodes.look(cluster);
-        if (guards.stream().anyMatch(NodeGuard::allowsDrops)) {
-            guards = nodes.enforce(cluster, NO_RUN);
+        List<NodeGuardrails> nodeStates = guardrails.readGuardrails(cluster);
+        if (nodeStates.stream().anyMatch(NodeGuardrails::allowsDrops)) {
+            nodeStates = guardrails.enforceFreeze(cluster, NO_RUN);
         }
-        boolean isEnforced = !guards.isEmpty() && guards.stream().allMatch(NodeGuard::enforced);
+        boolean isEnforced = !nodeStates.isEmpty() && nodeStates.stream().allMatch(NodeGuardrails::enforced);
         if (isEnforced) {
-            ledger.markEnforced(cluster.name(), guards.size());
+            ledger.markEnforced(cluster.name(), nodeStates.size());
         }
         return isEnforced;
     }
 
-    private boolean end(Cluster cluster) {
-        if (runFreezes.of(cluster.name()).isEmpty()) {
-            Restoration restoration = nodes.restore(cluster);
-            if (!restoration.unrestored().isEmpty()) {
+    private boolean endFreeze(Cluster cluster) {
+        if (runFreezes.findFreeze(cluster.name()).isEmpty()) {
+            GuardrailRestoreResult result = guardrails.restoreOriginals(cluster);
+            if (!result.unrestored().isEmpty()) {
                 return false;
             }
-            runFreezes.leftoversSettled(cluster.name(), restoration.unreachableNames());
+            runFreezes.deleteRestoredOriginals(cluster.name(), result.unreachableNames());
         }
         ledger.removeIfOver(cluster.name());
         return true;

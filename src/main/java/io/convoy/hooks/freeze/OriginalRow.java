@@ -1,6 +1,6 @@
 package io.convoy.hooks.freeze;
 
-import io.convoy.hooks.freeze.NodeGuard.Setting;
+import io.convoy.hooks.freeze.NodeGuardrails.GuardrailSetting;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -35,7 +35,7 @@ class OriginalRow {
 
     protected OriginalRow() {}
 
-    Setting asSetting() {
-        return new Setting(node, setting, value);
+    GuardrailSetting toSetting() {
+        return new GuardrailSetting(node, setting, value);
     }
 }

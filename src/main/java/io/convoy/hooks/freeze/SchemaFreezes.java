@@ -33,14 +33,14 @@ import java.util.Optional;
 @ApplicationScoped
 public class SchemaFreezes {
 
-    private final FreezeLedger book;
-    private final GuardedNodes nodes;
+    private final FreezeLedger ledger;
+    private final GuardrailManager guardrails;
     private final SchemaPermits permits;
     private final ClusterLock lock;
 
-    SchemaFreezes(FreezeLedger book, GuardedNodes nodes, SchemaPermits permits, ClusterLock lock) {
-        this.book = book;
-        this.nodes = nodes;
+    SchemaFreezes(FreezeLedger ledger, GuardrailManager guardrails, SchemaPermits permits, ClusterLock lock) {
+        this.ledger = ledger;
+        this.guardrails = guardrails;
         this.permits = permits;
         this.lock = lock;
     }
@@ -50,7 +50,7 @@ public class SchemaFreezes {
      * Enforced}.
      */
     public FreezeProgress advance(Cluster cluster, RunId run, String reason) {
-        request(cluster.name(), run, reason);
+        requestFreeze(cluster.name(), run, reason);
         return enforce(cluster, run);
     }
 
@@ -59,49 +59,49 @@ public class SchemaFreezes {
      *
      * @throws io.convoy.base.Refusal a conflict, if another run has frozen the cluster
      */
-    public void request(ClusterName cluster, RunId run, String reason) {
-        book.request(cluster, run, reason);
+    public void requestFreeze(ClusterName cluster, RunId run, String reason) {
+        ledger.requestFreeze(cluster, run, reason);
     }
 
     /** Returns the permits that have neither been returned nor expired, oldest first. */
-    public List<Permit> openPermits(ClusterName cluster) {
-        return permits.open(cluster);
+    public List<Permit> listOpenPermits(ClusterName cluster) {
+        return permits.listOpen(cluster);
     }
 
     /** Returns the freeze that a run holds on the cluster, if any. */
     public Optional<SchemaFreeze> find(ClusterName cluster) {
-        return book.of(cluster);
+        return ledger.findFreeze(cluster);
     }
 
     /** Returns the guardrails that the nodes had before a freeze changed them; empty if none has. */
-    public List<NodeGuard.Setting> listOriginals(ClusterName cluster) {
-        return nodes.listOriginals(cluster);
+    public List<NodeGuardrails.GuardrailSetting> listOriginals(ClusterName cluster) {
+        return guardrails.listOriginals(cluster);
     }
 
     /** Returns the freezes of all runs, ordered by cluster. */
-    public List<SchemaFreeze> standing() {
-        return book.all();
+    public List<SchemaFreeze> listActive() {
+        return ledger.listFreezes();
     }
 
     /** Makes every node refuse drops, provided that no permit is open. The freeze must have been requested. */
     public FreezeProgress enforce(Cluster cluster, RunId run) {
-        return lock.nodes(cluster.name(), () -> enforceAlone(cluster, run));
+        return lock.withNodeLock(cluster.name(), () -> enforceUnderLock(cluster, run));
     }
 
-    private FreezeProgress enforceAlone(Cluster cluster, RunId run) {
-        book.checkMayBind(cluster.name(), run);
-        List<Permit> open = openPermits(cluster.name());
-        if (!open.isEmpty()) {
-            return new WaitingForPermits(open);
+    private FreezeProgress enforceUnderLock(Cluster cluster, RunId run) {
+        ledger.requireEnforceable(cluster.name(), run);
+        List<Permit> openPermits = listOpenPermits(cluster.name());
+        if (!openPermits.isEmpty()) {
+            return new WaitingForPermits(openPermits);
         }
-        List<NodeGuard> bound = nodes.enforce(cluster, run);
-        List<NodeGuard> unbound =
-                bound.stream().filter(node -> !node.enforced()).toList();
-        if (bound.isEmpty() || !unbound.isEmpty()) {
-            return new NotEnforced(unbound);
+        List<NodeGuardrails> nodeStates = guardrails.enforceFreeze(cluster, run);
+        List<NodeGuardrails> unguardedNodes =
+                nodeStates.stream().filter(node -> !node.enforced()).toList();
+        if (nodeStates.isEmpty() || !unguardedNodes.isEmpty()) {
+            return new NotEnforced(unguardedNodes);
         }
-        book.enforced(cluster.name(), run, bound.size());
-        return new Enforced(bound);
+        ledger.markEnforced(cluster.name(), run, nodeStates.size());
+        return new Enforced(nodeStates);
     }
 
     /**
@@ -112,26 +112,26 @@ public class SchemaFreezes {
         return release(cluster, run, "released by its run");
     }
 
-    FreezeProgress release(Cluster cluster, RunId run, String why) {
+    FreezeProgress release(Cluster cluster, RunId run, String reason) {
         // Mark the release before waiting for the lock, so that the reconciler stops reapplying the freeze.
-        return book.beginRelease(cluster.name(), run)
-                ? lock.nodes(cluster.name(), () -> releaseAlone(cluster, run, why))
+        return ledger.beginRelease(cluster.name(), run)
+                ? lock.withNodeLock(cluster.name(), () -> releaseUnderLock(cluster, run, reason))
                 : new Released(List.of());
     }
 
-    private FreezeProgress releaseAlone(Cluster cluster, RunId run, String why) {
-        if (!book.beginRelease(cluster.name(), run)) {
+    private FreezeProgress releaseUnderLock(Cluster cluster, RunId run, String reason) {
+        if (!ledger.beginRelease(cluster.name(), run)) {
             return new Released(List.of());
         }
-        if (book.hasOperatorFreeze(cluster.name())) {
-            book.handOverToOperator(cluster.name(), run, why);
+        if (ledger.hasOperatorFreeze(cluster.name())) {
+            ledger.handOverToOperator(cluster.name(), run, reason);
             return new FreezeProgress.HandedOver();
         }
-        Restoration restoration = nodes.restore(cluster);
-        if (!restoration.unrestored().isEmpty()) {
-            return new NotReleased(restoration.unrestored());
+        GuardrailRestoreResult result = guardrails.restoreOriginals(cluster);
+        if (!result.unrestored().isEmpty()) {
+            return new NotReleased(result.unrestored());
         }
-        book.released(cluster.name(), run, restoration.unreachableNames(), why);
-        return new Released(restoration.unreachable());
+        ledger.completeRelease(cluster.name(), run, result.unreachableNames(), reason);
+        return new Released(result.unreachable());
     }
 }

@@ -13,11 +13,11 @@ public interface SchemaGuard {
     boolean guards(Cluster cluster);
 
     /** Makes every reachable node in every datacenter refuse drops. */
-    List<NodeGuard> enforce(Cluster cluster);
+    List<NodeGuardrails> enforce(Cluster cluster);
 
     /** Applies the settings in {@code originals} to every reachable node. */
-    List<NodeGuard> restore(Cluster cluster, List<NodeGuard.Setting> originals);
+    List<NodeGuardrails> restore(Cluster cluster, List<NodeGuardrails.GuardrailSetting> originals);
 
     /** Returns the current guardrails of every node, without changing them. */
-    List<NodeGuard> look(Cluster cluster);
+    List<NodeGuardrails> look(Cluster cluster);
 }

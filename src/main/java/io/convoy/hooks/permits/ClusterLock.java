@@ -20,19 +20,19 @@ import java.util.concurrent.Callable;
 public class ClusterLock {
 
     /** The timeout allows for setting the guardrails of a thousand nodes, some of which do not respond. */
-    private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
-    private final EntityManager entities;
+    private final EntityManager entityManager;
 
-    ClusterLock(EntityManager entities) {
-        this.entities = entities;
+    ClusterLock(EntityManager entityManager) {
+        this.entityManager = entityManager;
     }
 
     /** Locks the cluster's permits and freeze until the caller's transaction ends. */
-    public void book(ClusterName cluster) {
-        entities.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
+    public void lockPermits(ClusterName cluster) {
+        entityManager.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
                 .setParameter("key", "convoy/freeze-book/" + cluster)
                 .getSingleResult();
     }
@@ -41,29 +41,29 @@ public class ClusterLock {
      * Waits for the cluster's node lock and runs the action while holding it. The action must write in its own
      * transactions.
      */
-    public <T> T nodes(ClusterName cluster, Callable<T> work) {
+    public <T> T withNodeLock(ClusterName cluster, Callable<T> action) {
         return inTransaction(() -> {
-            entities.createNativeQuery("set local lock_timeout = " + LONGEST_WAIT.toMillis())
+            entityManager.createNativeQuery("set local lock_timeout = " + LOCK_TIMEOUT.toMillis())
                     .executeUpdate();
-            entities.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
-                    .setParameter("key", nodesKey(cluster))
+            entityManager.createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
+                    .setParameter("key", nodeLockKey(cluster))
                     .getSingleResult();
-            return work.call();
+            return action.call();
         });
     }
 
     /** Like {@link #withNodeLock}, but returns empty immediately if the lock is already held. */
-    public <T> Optional<T> nodesIfFree(ClusterName cluster, Callable<T> work) {
-        return AdvisoryLocks.tryWithLock(entities, nodesKey(cluster), LONGEST_WORK, work);
+    public <T> Optional<T> withNodeLockIfFree(ClusterName cluster, Callable<T> action) {
+        return AdvisoryLocks.tryWithLock(entityManager, nodeLockKey(cluster), TRANSACTION_TIMEOUT, action);
     }
 
-    private static String nodesKey(ClusterName cluster) {
+    private static String nodeLockKey(ClusterName cluster) {
         return "convoy/freeze-nodes/" + cluster;
     }
 
-    private static <T> T inTransaction(Callable<T> work) {
+    private static <T> T inTransaction(Callable<T> action) {
         return QuarkusTransaction.requiringNew()
-                .timeout((int) LONGEST_WORK.toSeconds())
-                .call(work);
+                .timeout((int) TRANSACTION_TIMEOUT.toSeconds())
+                .call(action);
     }
 }

@@ -53,26 +53,26 @@ class FreezeRow {
 
     boolean isReadable() {
         return Arrays.stream(FreezeState.values())
-                .anyMatch(known -> known.name().equals(state));
+                .anyMatch(freezeState -> freezeState.name().equals(state));
     }
 
-    SchemaFreeze freeze() {
-        return in(FreezeState.valueOf(state));
+    SchemaFreeze toFreeze() {
+        return toFreezeInState(FreezeState.valueOf(state));
     }
 
     /**
      * Returns a substitute for a freeze whose stored state is unknown. It counts as requested, so that permits are
      * still refused.
      */
-    SchemaFreeze strictest() {
-        return in(FreezeState.REQUESTED);
+    SchemaFreeze toFallbackFreeze() {
+        return toFreezeInState(FreezeState.REQUESTED);
     }
 
-    private SchemaFreeze in(FreezeState known) {
+    private SchemaFreeze toFreezeInState(FreezeState freezeState) {
         return new SchemaFreeze(
                 new ClusterName(cluster),
                 new RunId(run),
-                known,
+                freezeState,
                 reason,
                 requestedAt,
                 Optional.ofNullable(enforcedAt),

@@ -17,30 +17,30 @@ import java.util.stream.Collectors;
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRowSource {
 
     /** One query covers operators' freezes too, because it runs up to fifty times a second. */
-    private static final String STAMPS = """
+    private static final String CHANGE_TOKENS_SQL = """
             select cluster, concat(run, '/', state, '/', version) from schema_freeze
             union all
             select cluster, concat(set_at, '/', ends_at) from operator_freeze
             order by 2
             """;
 
-    private final Event<PermissionChanged> changes;
+    private final Event<PermissionChanged> changeEvents;
 
-    FreezeStore(Event<PermissionChanged> changes) {
-        this.changes = changes;
+    FreezeStore(Event<PermissionChanged> changeEvents) {
+        this.changeEvents = changeEvents;
     }
 
-    public Optional<SchemaFreeze> of(ClusterName cluster) {
-        return findByIdOptional(cluster.value()).map(row -> row.isReadable() ? row.freeze() : row.strictest());
+    public Optional<SchemaFreeze> findByCluster(ClusterName cluster) {
+        return findByIdOptional(cluster.value()).map(row -> row.isReadable() ? row.toFreeze() : row.toFallbackFreeze());
     }
 
-    public List<SchemaFreeze> all() {
-        return sifted().values();
+    public List<SchemaFreeze> listFreezes() {
+        return readAllRows().values();
     }
 
     /** Returns a token for each frozen cluster that changes whenever one of its freezes changes. */
-    Map<ClusterName, String> stamps() {
-        List<?> rows = getEntityManager().createNativeQuery(STAMPS).getResultList();
+    Map<ClusterName, String> readChangeTokens() {
+        List<?> rows = getEntityManager().createNativeQuery(CHANGE_TOKENS_SQL).getResultList();
         return rows.stream()
                 .map(Object[].class::cast)
                 .collect(Collectors.toMap(
@@ -49,46 +49,46 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
 
     @Override
     public List<Unreadable> findUnreadableRows() {
-        return sifted().unreadable();
+        return readAllRows().unreadable();
     }
 
-    private PartialReadResult<SchemaFreeze> sifted() {
-        return PartialReadResult.readRows("freeze", list("order by cluster").stream(), row -> row.cluster, FreezeRow::freeze);
+    private PartialReadResult<SchemaFreeze> readAllRows() {
+        return PartialReadResult.readRows("freeze", list("order by cluster").stream(), row -> row.cluster, FreezeRow::toFreeze);
     }
 
     public void insert(SchemaFreeze freeze) {
         persist(new FreezeRow(freeze));
         flush();
-        changes.fire(new PermissionChanged(freeze.cluster()));
+        changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }
 
     /**
      * Stores a freeze that has made exactly one state transition since it was read. Throws if the stored version has
      * changed meanwhile.
      */
-    public void write(SchemaFreeze moved) {
-        int written = update(
+    public void updateState(SchemaFreeze freeze) {
+        int affectedRows = update(
                 "state = ?1, enforcedAt = ?2, version = ?3 where cluster = ?4 and version = ?5",
-                moved.state().name(),
-                moved.enforcedAt().orElse(null),
-                moved.version(),
-                moved.cluster().value(),
-                moved.version() - 1);
-        checkWritten(moved, written);
+                freeze.state().name(),
+                freeze.enforcedAt().orElse(null),
+                freeze.version(),
+                freeze.cluster().value(),
+                freeze.version() - 1);
+        requireWrittenAndNotify(freeze, affectedRows);
     }
 
     public void remove(SchemaFreeze freeze) {
-        checkWritten(
+        requireWrittenAndNotify(
                 freeze,
                 Math.toIntExact(
                         delete("cluster = ?1 and version = ?2", freeze.cluster().value(), freeze.version())));
     }
 
-    private void checkWritten(SchemaFreeze freeze, int written) {
-        if (written == 0) {
+    private void requireWrittenAndNotify(SchemaFreeze freeze, int affectedRows) {
+        if (affectedRows == 0) {
             throw new IllegalStateException(
                     "The schema freeze of " + freeze.cluster() + " was changed by someone else meanwhile");
         }
-        changes.fire(new PermissionChanged(freeze.cluster()));
+        changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }
 }

@@ -15,11 +15,11 @@ import java.util.Optional;
 public record OperatorFreeze(
         ClusterName cluster, String reason, Instant until, Actor setBy, Instant setAt, Optional<Instant> enforcedAt) {
 
-    public boolean isOver(Instant now) {
+    public boolean isExpired(Instant now) {
         return !until.isAfter(now);
     }
 
-    public OperatorFreeze enforced(Instant now) {
+    public OperatorFreeze withEnforcedAt(Instant now) {
         return new OperatorFreeze(cluster, reason, until, setBy, setAt, Optional.of(now));
     }
 

@@ -44,7 +44,7 @@ class OperatorFreezeRow {
         enforcedAt = freeze.enforcedAt().orElse(null);
     }
 
-    OperatorFreeze freeze() {
+    OperatorFreeze toFreeze() {
         return new OperatorFreeze(
                 new ClusterName(cluster), reason, endsAt, new Actor(setBy), setAt, Optional.ofNullable(enforcedAt));
     }

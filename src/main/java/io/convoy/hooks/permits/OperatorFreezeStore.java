@@ -14,14 +14,14 @@ import java.util.Optional;
 @ApplicationScoped
 public class OperatorFreezeStore implements PanacheRepositoryBase<OperatorFreezeRow, String> {
 
-    private final Event<PermissionChanged> changes;
+    private final Event<PermissionChanged> changeEvents;
 
-    OperatorFreezeStore(Event<PermissionChanged> changes) {
-        this.changes = changes;
+    OperatorFreezeStore(Event<PermissionChanged> changeEvents) {
+        this.changeEvents = changeEvents;
     }
 
-    public Optional<OperatorFreeze> of(ClusterName cluster) {
-        return findByIdOptional(cluster.value()).map(OperatorFreezeRow::freeze);
+    public Optional<OperatorFreeze> findByCluster(ClusterName cluster) {
+        return findByIdOptional(cluster.value()).map(OperatorFreezeRow::toFreeze);
     }
 
     public List<ClusterName> listClusters() {
@@ -30,11 +30,11 @@ public class OperatorFreezeStore implements PanacheRepositoryBase<OperatorFreeze
 
     public void save(OperatorFreeze freeze) {
         getEntityManager().merge(new OperatorFreezeRow(freeze));
-        changes.fire(new PermissionChanged(freeze.cluster()));
+        changeEvents.fire(new PermissionChanged(freeze.cluster()));
     }
 
     public void remove(ClusterName cluster) {
         deleteById(cluster.value());
-        changes.fire(new PermissionChanged(cluster));
+        changeEvents.fire(new PermissionChanged(cluster));
     }
 }

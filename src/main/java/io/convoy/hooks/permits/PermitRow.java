@@ -52,7 +52,7 @@ class PermitRow {
         return returnedAt == null && expiresAt.isAfter(now);
     }
 
-    Permit permit() {
+    Permit toPermit() {
         return new Permit(id, new ClusterName(cluster), purpose, new Actor(holder), grantedAt, expiresAt);
     }
 }

@@ -17,18 +17,18 @@ class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
     }
 
     /** Returns the cluster's open permits, oldest first. */
-    List<Permit> open(ClusterName cluster, Instant now) {
+    List<Permit> listOpen(ClusterName cluster, Instant now) {
         return list(
                         "cluster = ?1 and returnedAt is null and expiresAt > ?2 order by grantedAt, id",
                         cluster.value(),
                         now)
                 .stream()
-                .map(PermitRow::permit)
+                .map(PermitRow::toPermit)
                 .toList();
     }
 
     /** Returns the cluster's permit with this id, whether or not it is open. */
-    Optional<PermitRow> of(ClusterName cluster, UUID id) {
+    Optional<PermitRow> findRow(ClusterName cluster, UUID id) {
         return find("id = ?1 and cluster = ?2", id, cluster.value()).firstResultOptional();
     }
 }

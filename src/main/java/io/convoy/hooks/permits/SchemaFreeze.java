@@ -32,19 +32,19 @@ public record SchemaFreeze(
         return state == FreezeState.RELEASING;
     }
 
-    public SchemaFreeze requestedAgain() {
-        return moved(FreezeState.REQUESTED, Optional.empty());
+    public SchemaFreeze asRequestedAgain() {
+        return transitionTo(FreezeState.REQUESTED, Optional.empty());
     }
 
-    public SchemaFreeze enforced(Instant now) {
-        return moved(FreezeState.ENFORCED, enforcedAt.or(() -> Optional.of(now)));
+    public SchemaFreeze asEnforced(Instant now) {
+        return transitionTo(FreezeState.ENFORCED, enforcedAt.or(() -> Optional.of(now)));
     }
 
-    public SchemaFreeze releasing() {
-        return moved(FreezeState.RELEASING, enforcedAt);
+    public SchemaFreeze asReleasing() {
+        return transitionTo(FreezeState.RELEASING, enforcedAt);
     }
 
-    private SchemaFreeze moved(FreezeState next, Optional<Instant> enforced) {
-        return new SchemaFreeze(cluster, run, next, reason, requestedAt, enforced, version + 1);
+    private SchemaFreeze transitionTo(FreezeState nextState, Optional<Instant> newEnforcedAt) {
+        return new SchemaFreeze(cluster, run, nextState, reason, requestedAt, newEnforcedAt, version + 1);
     }
 }

@@ -19,23 +19,23 @@ public class SchemaPermissions {
 
     private final FreezeStore freezes;
     private final OperatorFreezeStore operatorFreezes;
-    private final RunRestrictions runs;
+    private final RunRestrictions runRestrictions;
     private final HooksConfig config;
 
     SchemaPermissions(
-            FreezeStore freezes, OperatorFreezeStore operatorFreezes, RunRestrictions runs, HooksConfig config) {
+            FreezeStore freezes, OperatorFreezeStore operatorFreezes, RunRestrictions runRestrictions, HooksConfig config) {
         this.freezes = freezes;
         this.operatorFreezes = operatorFreezes;
-        this.runs = runs;
+        this.runRestrictions = runRestrictions;
         this.config = config;
     }
 
     @Transactional
-    public SchemaPermission of(ClusterName cluster) {
-        Optional<String> byRun =
-                freezes.of(cluster).map(SchemaPermissions::describe).or(() -> runs.findReason(cluster));
-        Optional<String> byOperator = operatorFreezes.of(cluster).map(SchemaPermissions::describe);
-        String reasons = Stream.concat(byRun.stream(), byOperator.stream()).collect(Collectors.joining(". "));
+    public SchemaPermission permissionFor(ClusterName cluster) {
+        Optional<String> runReason =
+                freezes.findByCluster(cluster).map(SchemaPermissions::describe).or(() -> runRestrictions.findReason(cluster));
+        Optional<String> operatorReason = operatorFreezes.findByCluster(cluster).map(SchemaPermissions::describe);
+        String reasons = Stream.concat(runReason.stream(), operatorReason.stream()).collect(Collectors.joining(". "));
         return reasons.isEmpty() ? SchemaPermission.ALLOWED : SchemaPermission.refused(reasons, config.retryAfter());
     }
 
@@ -44,8 +44,8 @@ public class SchemaPermissions {
      * cached statuses with the next check of the nodes.
      */
     @Transactional
-    public Map<ClusterName, String> stamps() {
-        return freezes.stamps();
+    public Map<ClusterName, String> readChangeTokens() {
+        return freezes.readChangeTokens();
     }
 
     private static String describe(SchemaFreeze freeze) {

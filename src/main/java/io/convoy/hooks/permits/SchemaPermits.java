@@ -25,10 +25,10 @@ import java.util.UUID;
 @ApplicationScoped
 public class SchemaPermits {
 
-    public static final Duration SHORTEST = Duration.ofSeconds(10);
-    public static final Duration LONGEST = Duration.ofHours(1);
+    public static final Duration MIN_TIME_TO_LIVE = Duration.ofSeconds(10);
+    public static final Duration MAX_TIME_TO_LIVE = Duration.ofHours(1);
 
-    private static final int LONGEST_PURPOSE = 200;
+    private static final int MAX_PURPOSE_LENGTH = 200;
 
     private final PermitStore permits;
     private final SchemaPermissions permissions;
@@ -57,17 +57,17 @@ public class SchemaPermits {
     /** Grants a permit with the given id. Repeating the request with the same id returns the same permit. */
     @Transactional(TxType.REQUIRES_NEW)
     public Permit grant(UUID id, ClusterName cluster, Duration timeToLive, String purpose, Actor holder) {
-        check(timeToLive, purpose);
-        lock.book(cluster);
-        Optional<Permit> before = repeated(id, cluster, purpose);
-        if (before.isPresent()) {
-            return before.get();
+        validateRequest(timeToLive, purpose);
+        lock.lockPermits(cluster);
+        Optional<Permit> previousGrant = checkPreviousGrant(id, cluster, purpose);
+        if (previousGrant.isPresent()) {
+            return previousGrant.get();
         }
-        checkNotFrozen(cluster);
+        requireNotFrozen(cluster);
         Instant now = now();
         Permit permit = new Permit(id, cluster, purpose.strip(), holder, now, now.plus(timeToLive));
         permits.insert(permit);
-        audit.record(holder, "schema-permit.granted", "cluster:" + cluster, describe(permit));
+        audit.record(holder, "schema-permit.granted", "cluster:" + cluster, auditDetails(permit));
         return permit;
     }
 
@@ -78,26 +78,26 @@ public class SchemaPermits {
      */
     @Transactional(TxType.REQUIRES_NEW)
     public Permit renew(ClusterName cluster, UUID id, Duration timeToLive, Actor holder) {
-        checkTimeToLive(timeToLive);
-        lock.book(cluster);
-        PermitRow row = required(cluster, id);
+        validateTimeToLive(timeToLive);
+        lock.lockPermits(cluster);
+        PermitRow row = requirePermit(cluster, id);
         if (!row.isOpen(now())) {
             throw Refusal.conflict("Permit " + id + " has expired or was returned: ask for a new one");
         }
-        checkNotFrozen(cluster);
+        requireNotFrozen(cluster);
         row.expiresAt = now().plus(timeToLive);
-        audit.record(holder, "schema-permit.renewed", "cluster:" + cluster, describe(row.permit()));
-        return row.permit();
+        audit.record(holder, "schema-permit.renewed", "cluster:" + cluster, auditDetails(row.toPermit()));
+        return row.toPermit();
     }
 
     /** Ends a permit early. Returning a permit that has expired or was already returned is harmless. */
     @Transactional(TxType.REQUIRES_NEW)
-    public void giveBack(ClusterName cluster, UUID id, Actor holder) {
-        lock.book(cluster);
-        PermitRow row = required(cluster, id);
+    public void returnPermit(ClusterName cluster, UUID id, Actor holder) {
+        lock.lockPermits(cluster);
+        PermitRow row = requirePermit(cluster, id);
         if (row.returnedAt == null) {
             row.returnedAt = now();
-            audit.record(holder, "schema-permit.returned", "cluster:" + cluster, describe(row.permit()));
+            audit.record(holder, "schema-permit.returned", "cluster:" + cluster, auditDetails(row.toPermit()));
         }
     }
 
@@ -107,14 +107,14 @@ public class SchemaPermits {
      */
     @Transactional(TxType.REQUIRES_NEW)
     public List<Permit> listOpenAfterPendingGrants(ClusterName cluster) {
-        lock.book(cluster);
-        return permits.open(cluster, now());
+        lock.lockPermits(cluster);
+        return permits.listOpen(cluster, now());
     }
 
     /** Returns the permits that have neither been returned nor expired, oldest first. */
     @Transactional(TxType.REQUIRES_NEW)
-    public List<Permit> open(ClusterName cluster) {
-        return permits.open(cluster, now());
+    public List<Permit> listOpen(ClusterName cluster) {
+        return permits.listOpen(cluster, now());
     }
 
     /**
@@ -122,62 +122,62 @@ public class SchemaPermits {
      * purpose, so that the caller does not rely on it.
      */
     @Transactional(TxType.REQUIRES_NEW)
-    public Optional<Permit> granted(UUID id, ClusterName cluster, String purpose) {
-        return repeated(id, cluster, purpose);
+    public Optional<Permit> findPreviousGrant(UUID id, ClusterName cluster, String purpose) {
+        return checkPreviousGrant(id, cluster, purpose);
     }
 
-    private Optional<Permit> repeated(UUID id, ClusterName cluster, String purpose) {
-        Optional<PermitRow> row = permits.of(cluster, id);
-        row.filter(known -> !known.isOpen(now()) || !known.purpose.equals(purpose.strip()))
-                .ifPresent(known -> {
-                    throw Refusal.conflict("Permit " + id + " was granted to this request before, for '" + known.purpose
-                            + "' until " + known.expiresAt + ": use a separate key for each permit");
+    private Optional<Permit> checkPreviousGrant(UUID id, ClusterName cluster, String purpose) {
+        Optional<PermitRow> row = permits.findRow(cluster, id);
+        row.filter(existing -> !existing.isOpen(now()) || !existing.purpose.equals(purpose.strip()))
+                .ifPresent(existing -> {
+                    throw Refusal.conflict("Permit " + id + " was granted to this request before, for '" + existing.purpose
+                            + "' until " + existing.expiresAt + ": use a separate key for each permit");
                 });
-        return row.map(PermitRow::permit);
+        return row.map(PermitRow::toPermit);
     }
 
     /** Returns the cluster's permit with this id, whether or not it is open. */
     @Transactional(TxType.REQUIRES_NEW)
     public Optional<Permit> find(ClusterName cluster, UUID id) {
-        return permits.of(cluster, id).map(PermitRow::permit);
+        return permits.findRow(cluster, id).map(PermitRow::toPermit);
     }
 
-    private void checkNotFrozen(ClusterName cluster) {
-        SchemaPermission permission = permissions.of(cluster);
+    private void requireNotFrozen(ClusterName cluster) {
+        SchemaPermission permission = permissions.permissionFor(cluster);
         if (!permission.allowed()) {
             throw Refusal.locked(permission.reason(), permission.retryAfter());
         }
     }
 
-    private PermitRow required(ClusterName cluster, UUID id) {
-        return permits.of(cluster, id)
+    private PermitRow requirePermit(ClusterName cluster, UUID id) {
+        return permits.findRow(cluster, id)
                 .orElseThrow(() -> Refusal.notFound("Cluster " + cluster + " has no schema permit " + id));
     }
 
     /** Rejects an invalid duration or purpose, regardless of the cluster's state. */
-    public static void check(Duration timeToLive, String purpose) {
-        checkTimeToLive(timeToLive);
-        checkPurpose(purpose);
+    public static void validateRequest(Duration timeToLive, String purpose) {
+        validateTimeToLive(timeToLive);
+        validatePurpose(purpose);
     }
 
-    public static void checkTimeToLive(Duration timeToLive) {
-        if (timeToLive.compareTo(SHORTEST) < 0 || timeToLive.compareTo(LONGEST) > 0) {
+    public static void validateTimeToLive(Duration timeToLive) {
+        if (timeToLive.compareTo(MIN_TIME_TO_LIVE) < 0 || timeToLive.compareTo(MAX_TIME_TO_LIVE) > 0) {
             throw Refusal.invalidAt(
                     "/ttl",
-                    "A permit lasts from " + DurationText.format(SHORTEST) + " to " + DurationText.format(LONGEST) + ", not "
+                    "A permit lasts from " + DurationText.format(MIN_TIME_TO_LIVE) + " to " + DurationText.format(MAX_TIME_TO_LIVE) + ", not "
                             + DurationText.format(timeToLive)
                             + ": ask for the time that one drop takes, and renew the permit if needed");
         }
     }
 
-    private static void checkPurpose(String purpose) {
-        if (purpose.isBlank() || purpose.length() > LONGEST_PURPOSE) {
+    private static void validatePurpose(String purpose) {
+        if (purpose.isBlank() || purpose.length() > MAX_PURPOSE_LENGTH) {
             throw Refusal.invalidAt(
-                    "/purpose", "Say in at most " + LONGEST_PURPOSE + " characters what the permit is for");
+                    "/purpose", "Say in at most " + MAX_PURPOSE_LENGTH + " characters what the permit is for");
         }
     }
 
-    private static Map<String, ?> describe(Permit permit) {
+    private static Map<String, ?> auditDetails(Permit permit) {
         return Map.of(
                 "permit", permit.id().toString(),
                 "purpose", permit.purpose(),

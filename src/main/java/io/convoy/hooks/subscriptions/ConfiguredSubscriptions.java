@@ -1,9 +1,9 @@
 package io.convoy.hooks.subscriptions;
 
 import io.convoy.base.Problem;
-import io.convoy.hooks.delivery.ConfiguredReference;
+import io.convoy.hooks.delivery.ConfiguredSecretReferences;
 import io.convoy.hooks.delivery.HooksConfig;
-import io.convoy.hooks.delivery.HooksConfig.Subscriber;
+import io.convoy.hooks.delivery.HooksConfig.SubscriberConfig;
 import io.quarkus.runtime.Startup;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -16,23 +16,23 @@ import java.util.stream.IntStream;
  */
 @Startup
 @Singleton
-class ConfiguredSubscriptions implements HookSubscriptions {
+class ConfiguredSubscriptions implements SubscriptionSource {
 
     private final List<HookSubscription> subscriptions;
 
     public ConfiguredSubscriptions(HooksConfig config) {
-        List<Subscriber> given = config.subscribers();
-        subscriptions = IntStream.range(0, given.size())
-                .mapToObj(i -> subscription("convoy.hooks.subscribers[" + i + "]", given.get(i)))
+        List<SubscriberConfig> subscribers = config.subscribers();
+        subscriptions = IntStream.range(0, subscribers.size())
+                .mapToObj(i -> parseSubscription("convoy.hooks.subscribers[" + i + "]", subscribers.get(i)))
                 .toList();
     }
 
-    private static HookSubscription subscription(String place, Subscriber given) {
+    private static HookSubscription parseSubscription(String propertyName, SubscriberConfig subscriber) {
         HookSubscription subscription = new HookSubscription(
-                ConfiguredReference.read(place + ".url", given.url()),
-                given.events(),
-                given.secret().map(secret -> ConfiguredReference.read(place + ".secret", secret)));
-        List<Problem> problems = subscription.problems(place);
+                ConfiguredSecretReferences.parse(propertyName + ".url", subscriber.url()),
+                subscriber.events(),
+                subscriber.secret().map(secret -> ConfiguredSecretReferences.parse(propertyName + ".secret", secret)));
+        List<Problem> problems = subscription.findProblems(propertyName);
         if (!problems.isEmpty()) {
             throw new IllegalStateException(
                     problems.stream().map(Problem::toString).collect(Collectors.joining("; ")));
@@ -41,7 +41,7 @@ class ConfiguredSubscriptions implements HookSubscriptions {
     }
 
     @Override
-    public List<HookSubscription> standing() {
+    public List<HookSubscription> listActive() {
         return subscriptions;
     }
 }

@@ -15,24 +15,24 @@ import jakarta.enterprise.context.ApplicationScoped;
 class EventMonitor {
 
     private final Subscribers subscribers;
-    private final EventCourier courier;
-    private final ForbiddenSubscribers forbidden;
+    private final EventSender sender;
+    private final ForbiddenSubscribers forbiddenSubscribers;
     private final KeyedTasks<SecretReference> tasks;
 
     EventMonitor(
-            Subscribers subscribers, EventCourier courier, ForbiddenSubscribers forbidden, KeyedTasksFactory background) {
+            Subscribers subscribers, EventSender sender, ForbiddenSubscribers forbiddenSubscribers, KeyedTasksFactory tasksFactory) {
         this.subscribers = subscribers;
-        this.courier = courier;
-        this.forbidden = forbidden;
-        this.tasks = background.create("Sending events to subscriber");
+        this.sender = sender;
+        this.forbiddenSubscribers = forbiddenSubscribers;
+        this.tasks = tasksFactory.create("Sending events to subscriber");
     }
 
     @Scheduled(
             identity = "hook-events",
             every = "{convoy.hooks.events-every:1s}",
             concurrentExecution = ConcurrentExecution.SKIP)
-    void deliver() {
-        forbidden.logOnce();
-        subscribers.subscriptions().forEach(each -> tasks.submitIfIdle(each.url(), () -> courier.deliver(each)));
+    void deliverDueEvents() {
+        forbiddenSubscribers.logOnce();
+        subscribers.listSubscriptions().forEach(subscription -> tasks.submitIfIdle(subscription.url(), () -> sender.deliverDueEvents(subscription)));
     }
 }

@@ -1,6 +1,6 @@
 package io.convoy.hooks.subscriptions;
 
-import io.convoy.hooks.delivery.HookPost;
+import io.convoy.hooks.delivery.HookSender;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,10 +14,10 @@ public class ForbiddenSubscribers {
     private static final Logger LOG = Logger.getLogger(ForbiddenSubscribers.class);
 
     private final Subscribers subscribers;
-    private final HookPost post;
+    private final HookSender post;
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
-    ForbiddenSubscribers(Subscribers subscribers, HookPost post) {
+    ForbiddenSubscribers(Subscribers subscribers, HookSender post) {
         this.subscribers = subscribers;
         this.post = post;
     }
@@ -27,8 +27,8 @@ public class ForbiddenSubscribers {
      */
     public Map<String, String> describeAll() {
         Map<String, String> problems = new TreeMap<>();
-        for (HookSubscription subscription : subscribers.subscriptions()) {
-            post.listForbidden(subscription.receiver())
+        for (HookSubscription subscription : subscribers.listSubscriptions()) {
+            post.listForbiddenReferences(subscription.receiver())
                     .forEach(reference -> problems.putIfAbsent(
                             subscription.url().value(),
                             "Subscriber " + subscription.url() + " gets no events, because this server may not read "

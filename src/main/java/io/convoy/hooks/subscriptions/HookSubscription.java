@@ -28,32 +28,32 @@ public record HookSubscription(SecretReference url, List<String> events, Optiona
      *
      * @param pointer the JSON pointer to the subscription in the submitted document
      */
-    public List<Problem> problems(String pointer) {
+    public List<Problem> findProblems(String pointer) {
         List<Problem> problems = new ArrayList<>();
         if (events.isEmpty()) {
             problems.add(Problem.at(pointer + "/events", "Name at least one event, or \"*\""));
         }
         for (int i = 0; i < events.size(); i++) {
-            String wish = events.get(i);
-            if (Arrays.stream(EventType.values()).noneMatch(type -> type.matches(wish))) {
+            String eventPattern = events.get(i);
+            if (Arrays.stream(EventType.values()).noneMatch(type -> type.matches(eventPattern))) {
                 problems.add(Problem.at(
                         pointer + "/events/" + i,
-                        "There is no event '" + wish + "': write *, run.*, step.*, wave.*, or one of "
-                                + String.join(", ", EventType.words())));
+                        "There is no event '" + eventPattern + "': write *, run.*, step.*, wave.*, or one of "
+                                + String.join(", ", EventType.listWireNames())));
             }
         }
         return problems;
     }
 
-    boolean wants(EventType type) {
+    boolean isSubscribedTo(EventType type) {
         return events.stream().anyMatch(type::matches);
     }
 
     /** Combines this subscription with another one for the same receiver. The result has the events of both. */
-    HookSubscription and(HookSubscription other) {
-        List<String> both =
+    HookSubscription merge(HookSubscription other) {
+        List<String> allEvents =
                 Stream.concat(events.stream(), other.events.stream()).distinct().toList();
-        return new HookSubscription(url, both, secret.or(other::secret));
+        return new HookSubscription(url, allEvents, secret.or(other::secret));
     }
 
     HookReceiver receiver() {

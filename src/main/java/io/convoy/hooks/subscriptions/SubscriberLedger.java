@@ -24,7 +24,7 @@ import java.util.Optional;
 @ApplicationScoped
 class SubscriberLedger {
 
-    private static final int PAGE = 200;
+    private static final int PAGE_SIZE = 200;
 
     private final SubscriberStore store;
     private final AuditLog audit;
@@ -52,21 +52,21 @@ class SubscriberLedger {
      * this subscriber until the claim is settled, or until enough time has passed for the delivery to have timed out.
      */
     @Transactional(TxType.REQUIRES_NEW)
-    Optional<Claim> claim(HookSubscription subscription) {
+    Optional<Claim> claimNextDelivery(HookSubscription subscription) {
         Instant now = clock.instant();
-        Optional<SubscriberRow> known = store.lock(subscription);
-        if (known.isEmpty()) {
-            store.begin(subscription, audit.lastSequence(), now);
+        Optional<SubscriberRow> storedRow = store.findAndLock(subscription);
+        if (storedRow.isEmpty()) {
+            store.insertIfAbsent(subscription, audit.lastSequence(), now);
             return Optional.empty();
         }
-        SubscriberRow row = known.get();
-        return row.dueAt.isAfter(now) ? Optional.empty() : next(subscription, row, now);
+        SubscriberRow row = storedRow.get();
+        return row.dueAt.isAfter(now) ? Optional.empty() : claimFirstMatchingEntry(subscription, row, now);
     }
 
-    private Optional<Claim> next(HookSubscription subscription, SubscriberRow row, Instant now) {
-        List<AuditEntry> page = audit.listEntries(row.position, PAGE, Optional.empty());
+    private Optional<Claim> claimFirstMatchingEntry(HookSubscription subscription, SubscriberRow row, Instant now) {
+        List<AuditEntry> page = audit.listEntries(row.position, PAGE_SIZE, Optional.empty());
         for (AuditEntry entry : page) {
-            List<HookEvent> events = AuditedEvents.of(entry, subscription);
+            List<HookEvent> events = AuditEventMapper.toEvents(entry, subscription);
             if (!events.isEmpty()) {
                 row.version++;
                 row.dueAt = now.plus(config.webhookTimeout().multipliedBy(events.size() + 2L));
@@ -83,13 +83,13 @@ class SubscriberLedger {
      * @return false if the result was discarded because the subscriber has been claimed again in the meantime
      */
     @Transactional(TxType.REQUIRES_NEW)
-    boolean settle(Claim claim, WebhookAnswer answer) {
-        Optional<SubscriberRow> row = store.lock(claim.subscription()).filter(own -> own.version == claim.version());
-        row.ifPresent(own -> write(own, claim, answer));
+    boolean settleClaim(Claim claim, WebhookAnswer answer) {
+        Optional<SubscriberRow> row = store.findAndLock(claim.subscription()).filter(lockedRow -> lockedRow.version == claim.version());
+        row.ifPresent(lockedRow -> recordAnswer(lockedRow, claim, answer));
         return row.isPresent();
     }
 
-    private void write(SubscriberRow row, Claim claim, WebhookAnswer answer) {
+    private void recordAnswer(SubscriberRow row, Claim claim, WebhookAnswer answer) {
         Instant now = clock.instant();
         row.version++;
         if (answer instanceof WebhookAnswer.Agreed) {
@@ -101,8 +101,8 @@ class SubscriberLedger {
             return;
         }
         row.attempts++;
-        row.reason = Redelivery.reason(answer);
-        row.dueAt = now.plus(Redelivery.after(row.attempts, answer));
+        row.reason = RedeliveryPolicy.describeFailure(answer);
+        row.dueAt = now.plus(RedeliveryPolicy.delayAfter(row.attempts, answer));
     }
 
     /**
@@ -110,12 +110,12 @@ class SubscriberLedger {
      * longer be settled.
      */
     @Transactional
-    void again(HookSubscription subscription, long after) {
-        SubscriberRow row = store.lock(subscription)
+    void redeliverAfter(HookSubscription subscription, long afterSequence) {
+        SubscriberRow row = store.findAndLock(subscription)
                 .orElseThrow(() -> Refusal.conflict(
                         "Convoy has not seen subscriber " + subscription.url() + " yet: try again in a second"));
         row.version++;
-        row.position = Math.min(after, audit.lastSequence());
+        row.position = Math.min(afterSequence, audit.lastSequence());
         row.attempts = 0;
         row.reason = "";
         row.dueAt = clock.instant();

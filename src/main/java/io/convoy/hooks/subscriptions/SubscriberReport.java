@@ -27,7 +27,7 @@ public record SubscriberReport(
         Optional<Instant> due,
         Optional<Instant> deliveredAt) {
 
-    public static final int MOST_COUNTED = 1000;
+    public static final int MAX_BACKLOG_COUNT = 1000;
 
     public SubscriberReport {
         events = List.copyOf(events);

@@ -14,7 +14,7 @@ import java.util.Optional;
 @ApplicationScoped
 class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, UnreadableRowSource {
 
-    private static final String BEGIN = """
+    private static final String INSERT_IF_ABSENT = """
             insert into hook_subscriber (receiver, position, attempts, due_at, reason, version)
             values (?1, ?2, 0, ?3, '', 0)
             on conflict (receiver) do nothing
@@ -25,7 +25,7 @@ class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, U
     }
 
     /** Finds the subscriber's row and locks it until the transaction ends. */
-    Optional<SubscriberRow> lock(HookSubscription subscription) {
+    Optional<SubscriberRow> findAndLock(HookSubscription subscription) {
         return findByIdOptional(subscription.url().value(), LockModeType.PESSIMISTIC_WRITE);
     }
 
@@ -46,9 +46,9 @@ class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, U
                 .toList();
     }
 
-    void begin(HookSubscription subscription, long position, Instant now) {
+    void insertIfAbsent(HookSubscription subscription, long position, Instant now) {
         getEntityManager()
-                .createNativeQuery(BEGIN)
+                .createNativeQuery(INSERT_IF_ABSENT)
                 .setParameter(1, subscription.url().value())
                 .setParameter(2, position)
                 .setParameter(3, now)

@@ -16,12 +16,12 @@ import java.util.Optional;
 @ApplicationScoped
 public class Subscribers {
 
-    private final Instance<HookSubscriptions> sources;
-    private final Backlogs backlogs;
+    private final Instance<SubscriptionSource> sources;
+    private final SubscriberBacklogReader backlogs;
     private final SubscriberLedger ledger;
     private final AuditLog audit;
 
-    Subscribers(Instance<HookSubscriptions> sources, Backlogs backlogs, SubscriberLedger ledger, AuditLog audit) {
+    Subscribers(Instance<SubscriptionSource> sources, SubscriberBacklogReader backlogs, SubscriberLedger ledger, AuditLog audit) {
         this.sources = sources;
         this.backlogs = backlogs;
         this.ledger = ledger;
@@ -29,17 +29,17 @@ public class Subscribers {
     }
 
     /** Returns the subscriptions of all sources. Subscriptions with the same receiver are merged. */
-    List<HookSubscription> subscriptions() {
-        Map<SecretReference, HookSubscription> all = new LinkedHashMap<>();
+    List<HookSubscription> listSubscriptions() {
+        Map<SecretReference, HookSubscription> byReceiver = new LinkedHashMap<>();
         sources.stream()
-                .flatMap(source -> source.standing().stream())
-                .forEach(given -> all.merge(given.url(), given, HookSubscription::and));
-        return List.copyOf(all.values());
+                .flatMap(source -> source.listActive().stream())
+                .forEach(subscription -> byReceiver.merge(subscription.url(), subscription, HookSubscription::merge));
+        return List.copyOf(byReceiver.values());
     }
 
     @Transactional
-    public List<SubscriberReport> reports() {
-        return subscriptions().stream().map(backlogs::of).toList();
+    public List<SubscriberReport> listReports() {
+        return listSubscriptions().stream().map(backlogs::createReport).toList();
     }
 
     /**
@@ -49,14 +49,14 @@ public class Subscribers {
      *     events are sent, immediately
      */
     @Transactional
-    public SubscriberReport redeliver(String receiver, Optional<Long> after, Actor by) {
-        HookSubscription subscription = subscriptions().stream()
-                .filter(known -> known.url().value().equals(receiver))
+    public SubscriberReport redeliverEvents(String receiver, Optional<Long> after, Actor actor) {
+        HookSubscription subscription = listSubscriptions().stream()
+                .filter(candidate -> candidate.url().value().equals(receiver))
                 .findFirst()
                 .orElseThrow(() -> Refusal.notFound("There is no subscriber '" + receiver + "'"));
-        long place = after.or(() -> backlogs.of(subscription).position()).orElse(0L);
-        ledger.again(subscription, place);
-        audit.record(by, "subscriber.told-again", "subscriber:" + receiver, Map.of("after", place));
-        return backlogs.of(subscription);
+        long position = after.or(() -> backlogs.createReport(subscription).position()).orElse(0L);
+        ledger.redeliverAfter(subscription, position);
+        audit.record(actor, "subscriber.told-again", "subscriber:" + receiver, Map.of("after", position));
+        return backlogs.createReport(subscription);
     }
 }

@@ -7,5 +7,5 @@ import java.util.Optional;
 public interface ClusterUsageCheck {
 
     /** Describes what the cluster is in use for, as in "run 1234 is moving it"; empty if it is not in use. */
-    Optional<String> of(ClusterName cluster);
+    Optional<String> findUsage(ClusterName cluster);
 }

@@ -173,7 +173,7 @@ public class InventoryImporter {
     }
 
     private Optional<String> findUsage(ClusterName cluster) {
-        return usageChecks.stream().flatMap(usageCheck -> usageCheck.of(cluster).stream()).findFirst();
+        return usageChecks.stream().flatMap(usageCheck -> usageCheck.findUsage(cluster).stream()).findFirst();
     }
 
     private static Map<String, Object> auditDetails(ImportResult result, ImportSources sources) {

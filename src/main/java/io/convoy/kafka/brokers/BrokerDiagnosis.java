@@ -7,7 +7,7 @@ import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.KafkaView.LiveBroker;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.Replicas;
-import io.convoy.nodestatus.Lifecycle;
+import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import io.convoy.nodestatus.ObservedNode.Operation;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ record BrokerDiagnosis(KafkaView view) {
                 .filter(replicas ->
                         replicas.present().contains(id) && !replicas.inSync().contains(id))
                 .count();
-        Lifecycle lifecycle = adding > 0 ? Lifecycle.REBUILDING : removing > 0 ? Lifecycle.LEAVING : Lifecycle.RUNNING;
+        NodeLifecycle lifecycle = adding > 0 ? NodeLifecycle.REBUILDING : removing > 0 ? NodeLifecycle.LEAVING : NodeLifecycle.RUNNING;
         Optional<Operation> operation = adding + removing == 0
                 ? Optional.empty()
                 : Optional.of(new Operation("reassignment", OptionalDouble.empty(), OptionalLong.empty()));
@@ -59,16 +59,16 @@ record BrokerDiagnosis(KafkaView view) {
 
     private ObservedNode absent(Node node, String datacenter, Standing standing) {
         if (standing == Standing.TO_COME) {
-            return observed(node, datacenter, new Seen(Lifecycle.PLANNED, Optional.empty(), "It has not joined yet"));
+            return observed(node, datacenter, new Seen(NodeLifecycle.PLANNED, Optional.empty(), "It has not joined yet"));
         }
         Set<BrokerId> missed = missed();
         return observed(
                 node,
                 datacenter,
                 missed.isEmpty()
-                        ? new Seen(Lifecycle.DELETED, Optional.empty(), "It is gone, and no replica is missing")
+                        ? new Seen(NodeLifecycle.DELETED, Optional.empty(), "It is gone, and no replica is missing")
                         : new Seen(
-                                Lifecycle.UNREACHABLE,
+                                NodeLifecycle.UNREACHABLE,
                                 Optional.empty(),
                                 "No broker is alive at its address; replicas of brokers " + missed + " are missing"));
     }
@@ -84,7 +84,7 @@ record BrokerDiagnosis(KafkaView view) {
         return holders;
     }
 
-    private record Seen(Lifecycle lifecycle, Optional<Operation> operation, String reason) {}
+    private record Seen(NodeLifecycle lifecycle, Optional<Operation> operation, String reason) {}
 
     private static ObservedNode observed(Node node, String datacenter, Seen seen) {
         return new ObservedNode(
@@ -94,7 +94,7 @@ record BrokerDiagnosis(KafkaView view) {
                 node.rack(),
                 seen.lifecycle(),
                 seen.operation(),
-                seen.lifecycle() == Lifecycle.RUNNING && seen.reason().isEmpty(),
+                seen.lifecycle() == NodeLifecycle.RUNNING && seen.reason().isEmpty(),
                 seen.reason());
     }
 }

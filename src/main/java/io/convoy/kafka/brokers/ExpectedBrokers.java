@@ -39,18 +39,18 @@ final class ExpectedBrokers {
     public ExpectedBrokers(Position at) {
         clusterId = KafkaFacts.clusterId(at.plan().facts());
         racks = new HashMap<>(KafkaFacts.racks(at.plan().facts()));
-        if (at.begun(ProvisionNodes.class).findAny().isPresent()
-                || at.takenBack(RetireNodes.class).findAny().isPresent()) {
+        if (at.startedSteps(ProvisionNodes.class).findAny().isPresent()
+                || at.undoneSteps(RetireNodes.class).findAny().isPresent()) {
             planned(at).forEach(broker -> racks.put(broker.id(), KafkaFacts.rack(broker.rack())));
         }
-        forgotten = at.done(LeaveBrokers.class)
+        forgotten = at.completedSteps(LeaveBrokers.class)
                 .flatMap(leave -> leave.brokers().stream())
                 .map(PlannedBroker::id)
                 .collect(Collectors.toSet());
-        boolean areMoving = Stream.concat(at.underWay(MoveControllers.class), at.underWay(RetireNodes.class))
+        boolean areMoving = Stream.concat(at.currentSteps(MoveControllers.class), at.currentSteps(RetireNodes.class))
                 .findAny()
                 .isPresent();
-        voters = at.done(MoveControllers.class)
+        voters = at.completedSteps(MoveControllers.class)
                 .filter(move -> !areMoving)
                 .reduce((earlier, later) -> later)
                 .map(move -> move.voters().stream()
@@ -61,7 +61,7 @@ final class ExpectedBrokers {
 
     /** Returns whether the controller's node has been retired, in which case it was removed from the voters first. */
     private static boolean isDeleted(int voter, Position at) {
-        return at.done(RetireNodes.class)
+        return at.completedSteps(RetireNodes.class)
                 .flatMap(retire -> retire.nodes().stream())
                 .anyMatch(node -> node.number().equals(Optional.of(voter)));
     }

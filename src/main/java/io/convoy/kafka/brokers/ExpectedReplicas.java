@@ -36,15 +36,15 @@ final class ExpectedReplicas {
 
     public ExpectedReplicas(Position at) {
         anywhere = Stream.of(
-                        at.underWay(CheckPartitions.class),
-                        at.underWay(MovePartitions.class),
-                        at.underWay(RetireNodes.class))
+                        at.currentSteps(CheckPartitions.class),
+                        at.currentSteps(MovePartitions.class),
+                        at.currentSteps(RetireNodes.class))
                 .flatMap(steps -> steps)
                 .findAny()
                 .isPresent();
         Stream<MovePartitions> moves = at.direction() == Direction.FORWARD
-                ? at.done(MovePartitions.class)
-                : at.takenBack(MovePartitions.class);
+                ? at.completedSteps(MovePartitions.class)
+                : at.undoneSteps(MovePartitions.class);
         moves.flatMap(move -> move.source().stream()).forEach(broker -> emptied.add(new BrokerId(broker)));
     }
 

@@ -1,6 +1,6 @@
 package io.convoy.kafka.brokers;
 
-import io.convoy.execution.run.ChangeProbe;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * expects.
  */
 @Singleton
-public final class KafkaChangeProbe implements ChangeProbe {
+public final class KafkaChangeProbe implements DriftProbe {
 
     private final KafkaConnections links;
 

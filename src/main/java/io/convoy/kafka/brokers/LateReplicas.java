@@ -54,7 +54,7 @@ record LateReplicas(MovePartitionsHandler mover) {
         return outcome instanceof Outcome.Waiting waiting
                 ? new Outcome.Waiting(
                         waiting.progress()
-                                .with("partitions that were created meanwhile move before any broker is deleted"),
+                                .appendDetail("partitions that were created meanwhile move before any broker is deleted"),
                         waiting.checkAgainAfter())
                 : outcome;
     }

@@ -11,7 +11,7 @@ public record DestinationInUse() {
     private static final String KEY = "kafka/destination-in-use";
 
     public static void keep(RunNotes notes) {
-        notes.keep(KEY, new DestinationInUse());
+        notes.put(KEY, new DestinationInUse());
     }
 
     public static boolean isNoted(RunNotes notes) {

@@ -42,7 +42,7 @@ final class KafkaLatencyProbe implements LatencyProbe {
     public Optional<ClientLatency> latency(Cluster cluster) {
         LiveClients live = links.to(cluster).through(LiveClients::new);
         return jmx(cluster)
-                .flatMap(jmx -> ClientLatency.of(live.brokers().values().parallelStream()
+                .flatMap(jmx -> ClientLatency.aggregate(live.brokers().values().parallelStream()
                         .flatMap(address -> latency(address, jmx))
                         .toList()));
     }

@@ -22,6 +22,6 @@ record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
     static void keep(RunNotes notes, ClientWatch watch) {
         Set<String> clients =
                 watch.listObservations().stream().map(ClientObservation::name).collect(Collectors.toSet());
-        notes.keep(NOTE, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
+        notes.put(NOTE, new ClientConfirmation(clients, !watch.listFailures().isEmpty()));
     }
 }

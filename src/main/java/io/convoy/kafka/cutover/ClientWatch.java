@@ -62,7 +62,7 @@ record ClientWatch(
     }
 
     void keepIn(RunNotes notes) {
-        notes.keep(NOTE, this);
+        notes.put(NOTE, this);
     }
 
     /** Starts a watch from the first sample, which must include the producers. */

@@ -59,7 +59,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
         if (context.confirmation().isEmpty() && !status.isComplete()) {
             return status.toWait(context, pollInterval(step));
         }
-        context.notes().measure("clients/cutover", ClientMeasurements.ofCutover(watch, waived));
+        context.notes().putMeasurement("clients/cutover", ClientMeasurements.ofCutover(watch, waived));
         if (context.confirmation().isEmpty()) {
             return status.toObservedEnd(!waived.isEmpty());
         }

@@ -70,7 +70,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
 
     private static Optional<LeaveClients> findCutover(Step step, Position position) {
         return step instanceof RetireNodes retirement && position.direction() == Direction.FORWARD
-                ? position.done(LeaveClients.class)
+                ? position.completedSteps(LeaveClients.class)
                         .filter(cutover -> cutover.brokers().stream().anyMatch(broker -> retirement.nodes().stream()
                                 .anyMatch(node -> node.name().equals(broker.node()))))
                         .findFirst()
@@ -97,7 +97,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
         }
         Optional<Outcome> obstacle = checkClients(cutover, position, context);
         if (obstacle.isEmpty()) {
-            context.notes().keep(NOTE, new Clearance(context.now(), running));
+            context.notes().put(NOTE, new Clearance(context.now(), running));
         }
         return obstacle;
     }
@@ -130,7 +130,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
                 objections,
                 CHECK_AGAIN);
         if (obstacle.isEmpty()) {
-            context.notes().measure("clients/retirement", ClientMeasurements.ofRetirement(watch, waived));
+            context.notes().putMeasurement("clients/retirement", ClientMeasurements.ofRetirement(watch, waived));
         }
         return obstacle;
     }
@@ -154,7 +154,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
      * it, and plans of earlier releases remove it before this check.
      */
     private static boolean isCountingRequests(Position position) {
-        return position.done(NameClients.class)
+        return position.completedSteps(NameClients.class)
                 .reduce((earlier, later) -> later)
                 .filter(NameClients::named)
                 .isPresent();

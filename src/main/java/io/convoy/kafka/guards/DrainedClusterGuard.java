@@ -93,7 +93,7 @@ public final class DrainedClusterGuard implements DeletionGuard {
                 .forEach(topic -> losses.add(topic, "It holds records that no consumer group has committed as read"));
         losses.addRecentWrites(ends, run.quiet());
         context.notes()
-                .measure(
+                .putMeasurement(
                         "kafka/last-proof/" + datacenter,
                         ends.toMeasurement(
                                 "End offsets of " + datacenter + " at the last check before its deletion",

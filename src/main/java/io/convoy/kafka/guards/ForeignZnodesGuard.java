@@ -55,7 +55,7 @@ public final class ForeignZnodesGuard implements DeletionGuard {
         Map<String, Boolean> originals = new TreeMap<>(findOriginals.apply((CleanMetadata) step));
         if (!originals.isEmpty()) {
             context.notes()
-                    .measure(
+                    .putMeasurement(
                             "kafka/foreign-znodes",
                             new Measurement(
                                     "Paths of other users in the new ZooKeeper ensemble, before their deletion",

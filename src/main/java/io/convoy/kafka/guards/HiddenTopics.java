@@ -28,12 +28,12 @@ record HiddenTopics(List<String> names) {
                 .map(HiddenTopics::names)
                 .orElse(List.of());
         TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(known));
-        context.notes().keep(key, new HiddenTopics(List.copyOf(visibility.hidden())));
+        context.notes().put(key, new HiddenTopics(List.copyOf(visibility.hidden())));
         // Partial readings, taken while brokers stop, use their own key so that the last complete reading stays in the
         // evidence.
         boolean isComplete = visibility.isComplete(1);
         context.notes()
-                .measure(
+                .putMeasurement(
                         "kafka/log-directories/" + datacenter + (isComplete ? "" : "/partial"),
                         visibility.toMeasurement(
                                 "Log directories in " + datacenter

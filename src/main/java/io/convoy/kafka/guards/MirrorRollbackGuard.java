@@ -90,7 +90,7 @@ public final class MirrorRollbackGuard implements DeletionGuard {
             clusters.open(context.cluster(), run.source()).readLogs();
         }
         context.notes()
-                .measure(
+                .putMeasurement(
                         "kafka/last-proof/" + run.destination(),
                         EndOffsets.observe(run.destination(), logs, Set.of(), context)
                                 .toMeasurement(
@@ -119,7 +119,7 @@ public final class MirrorRollbackGuard implements DeletionGuard {
             Map<String, Long> ends = new TreeMap<>();
             logs.forEach((partition, log) -> ends.put(partition.toString(), log.end()));
             Baseline first = new Baseline(ends, context.now());
-            context.notes().keep(BASELINE, first);
+            context.notes().put(BASELINE, first);
             return first;
         });
     }

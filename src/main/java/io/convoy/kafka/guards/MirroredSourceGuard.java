@@ -60,7 +60,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
                 .map(TwoClusterRun::source)
                 .filter(source -> TwoClusterRun.deletesBrokers(step, source)
                         || (TwoClusterRun.stopsMirror(step)
-                                && position.done().stream()
+                                && position.completedSteps().stream()
                                         .noneMatch(done -> TwoClusterRun.deletesBrokers(done, source))))
                 .map(source ->
                         TopicLosses.ofWholeCluster(source, "Every record there that MirrorMaker has not copied"));
@@ -69,7 +69,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         TwoClusterRun run = TwoClusterRun.of(position.plan()).orElseThrow();
-        boolean hasMirror = position.done().stream().noneMatch(TwoClusterRun::stopsMirror);
+        boolean hasMirror = position.completedSteps().stream().noneMatch(TwoClusterRun::stopsMirror);
         return TwoClusterRun.stopsMirror(step)
                 ? prove(run, hasMirror, context)
                 : teardown.check((RetireNodes) step, true, context, () -> prove(run, hasMirror, context));
@@ -108,7 +108,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
         EndOffsets ends = EndOffsets.observe(run.source(), logs, Set.of(), context);
         losses.addRecentWrites(ends, run.quiet());
         context.notes()
-                .measure(
+                .putMeasurement(
                         "kafka/last-proof/" + run.source(),
                         ends.toMeasurement(
                                 "End offsets of " + run.source() + " at the last check before its deletion",

@@ -68,7 +68,7 @@ record Teardown(ProvisionerSelector provisioners) {
         Optional<Proof> begun = stored.filter(known -> !running.containsAll(known.runningNodes()))
                 .filter(known ->
                         known.wasUsed() || context.now().isBefore(known.at().plus(UNUSED_PROOF_LIFETIME)));
-        begun.ifPresent(known -> context.notes().keep(key, new Proof(known.runningNodes(), known.at(), true)));
+        begun.ifPresent(known -> context.notes().put(key, new Proof(known.runningNodes(), known.at(), true)));
         boolean toleratesFailure = begun.isPresent() || !mayHoldData;
         if (toleratesFailure && running.isEmpty()) {
             return Optional.empty();
@@ -83,11 +83,11 @@ record Teardown(ProvisionerSelector provisioners) {
             throw e;
         }
         if (obstacle.isPresent()) {
-            context.notes().forget(key);
+            context.notes().remove(key);
             return obstacle;
         }
         context.notes()
-                .keep(
+                .put(
                         key,
                         new Proof(begun.map(Proof::runningNodes).orElse(running), context.now(), stored.isPresent()));
         return stored.isPresent()

@@ -51,15 +51,15 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
         OffsetSnapshot snapshot = admin.through(OffsetReader::new).read(context.now());
         RunNotes notes = context.notes();
         if (step.baseline()) {
-            notes.keep(BASELINE + cluster, snapshot);
-            notes.measure("topics/" + cluster, OffsetComparison.describeBaseline(cluster, snapshot));
+            notes.put(BASELINE + cluster, snapshot);
+            notes.putMeasurement("topics/" + cluster, OffsetComparison.describeBaseline(cluster, snapshot));
             return List.of(OffsetComparison.describeSize(cluster, snapshot));
         }
         OffsetComparison comparison =
                 new OffsetComparison(cluster, notes.find(BASELINE + cluster, OffsetSnapshot.class), snapshot);
         List<String> blindSpots = step.datacenters().isEmpty() ? describeAcks(admin, context) : TWO_CLUSTERS;
-        notes.measure("topics/" + cluster, comparison.measureTopics(blindSpots));
-        notes.measure("groups/" + cluster, comparison.measureGroups());
+        notes.putMeasurement("topics/" + cluster, comparison.measureTopics(blindSpots));
+        notes.putMeasurement("groups/" + cluster, comparison.measureGroups());
         return comparison.summarize();
     }
 

@@ -1,7 +1,7 @@
 package io.convoy.kafka.partitions;
 
-import io.convoy.execution.latency.Latencies;
-import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.latency.LatencyStore;
+import io.convoy.execution.latency.LatencyStore.LatencySample;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.model.KafkaView;
@@ -19,9 +19,9 @@ final class MeasuredProducers implements ProducerLatency {
     private static final Duration STALE = Duration.ofMinutes(3);
 
     private final Canaries canaries;
-    private final Latencies latencies;
+    private final LatencyStore latencies;
 
-    MeasuredProducers(Canaries canaries, Latencies latencies) {
+    MeasuredProducers(Canaries canaries, LatencyStore latencies) {
         this.canaries = canaries;
         this.latencies = latencies;
     }
@@ -34,8 +34,8 @@ final class MeasuredProducers implements ProducerLatency {
     @Override
     public boolean hasRisen(StepContext context) {
         return latencies
-                .latest(context.run())
-                .flatMap(latest -> latencies.first(context.run()).map(first -> hasRisen(first, latest, context.now())))
+                .findLatest(context.run())
+                .flatMap(latest -> latencies.findFirst(context.run()).map(first -> hasRisen(first, latest, context.now())))
                 .orElse(false);
     }
 
@@ -43,7 +43,7 @@ final class MeasuredProducers implements ProducerLatency {
      * Returns whether a recent p99 latency exceeds the tolerated wait and is more than twice the first sample's.
      * Slowing the migration does not help a cluster that was already this slow.
      */
-    static boolean hasRisen(Sample first, Sample latest, Instant now) {
+    static boolean hasRisen(LatencySample first, LatencySample latest, Instant now) {
         Duration p99 = latest.latency().p99();
         return latest.at().plus(STALE).isAfter(now)
                 && p99.compareTo(MovePace.BEARABLE) > 0

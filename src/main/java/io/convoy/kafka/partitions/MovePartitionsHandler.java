@@ -144,7 +144,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
         if (outcome instanceof Outcome.Done) {
             late.remove(context.run());
         } else {
-            memory.known().ifPresent(known -> late.put(context.run(), known));
+            memory.get().ifPresent(known -> late.put(context.run(), known));
         }
         return outcome;
     }
@@ -156,7 +156,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
             StepMemory<MoveMemory> memory,
             KafkaView view,
             Function<ReassignmentRound, Outcome> look) {
-        MoveMemory known = memory.known().orElse(MoveMemory.NOTHING);
+        MoveMemory known = memory.get().orElse(MoveMemory.NOTHING);
         Felt felt = producers.felt(context.cluster(), view);
         MovePace pace = known.pace()
                 .orElseGet(() -> MovePace.first(step.batch(), context.now()))
@@ -165,7 +165,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, MoveMe
                         view.hasLaggingReplicas() || producers.hasRisen(context),
                         step.batch(),
                         context.now());
-        memory.keep(known.with(pace));
+        memory.set(known.with(pace));
         Outcome outcome =
                 look.apply(new ReassignmentRound(step, context, links.to(context.cluster()), view, throttling, memory));
         return new PaceReport(step.batch(), pace, felt.silence()).on(outcome);

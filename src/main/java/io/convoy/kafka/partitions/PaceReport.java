@@ -31,6 +31,6 @@ record PaceReport(int planned, MovePace pace, Optional<String> silence) {
     }
 
     private static Progress with(Progress progress, Optional<String> more) {
-        return more.filter(words -> !words.isEmpty()).map(progress::with).orElse(progress);
+        return more.filter(words -> !words.isEmpty()).map(progress::appendDetail).orElse(progress);
     }
 }

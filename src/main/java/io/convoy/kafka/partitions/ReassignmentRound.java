@@ -112,7 +112,7 @@ record ReassignmentRound(
                     finish -> begun(() -> live.reassign(finish.replicas()))));
             elects |= operation.phase() == ReassignmentOperation.Phase.ELECT;
         }
-        Progress told = hindrance.map(progress::with).orElse(progress);
+        Progress told = hindrance.map(progress::appendDetail).orElse(progress);
         Optional<Tended> tended =
                 kept(throttling.tendOn(siteAfter(next), step.throttleBytesPerSecond(), known().pulse(), context.now()));
         return told(told, tended, elects ? SOON : IN_A_MOMENT);
@@ -143,7 +143,7 @@ record ReassignmentRound(
     }
 
     private static Outcome told(Progress progress, Optional<Tended> tended, Duration pause) {
-        return tended.map(throttle -> new Outcome.Waiting(progress.with(throttle.words()), SOON))
+        return tended.map(throttle -> new Outcome.Waiting(progress.appendDetail(throttle.words()), SOON))
                 .orElseGet(() -> new Outcome.Waiting(progress, pause));
     }
 
@@ -157,11 +157,11 @@ record ReassignmentRound(
     }
 
     private void keep(Optional<CopyPulse> pulse) {
-        memory.keep(known().withPulse(pulse));
+        memory.set(known().withPulse(pulse));
     }
 
     private MoveMemory known() {
-        return memory.known().orElse(MoveMemory.NOTHING);
+        return memory.get().orElse(MoveMemory.NOTHING);
     }
 
     private ThrottleSite siteAfter(List<ReassignmentOperation> begun) {

@@ -67,16 +67,16 @@ final class WatchedMove {
 
     /** Returns the operations to start now, within the concurrency limit in the step memory. */
     List<ReassignmentOperation> next(StepMemory<MoveMemory> memory, Instant now) {
-        MovePace pace = memory.known().flatMap(MoveMemory::pace).orElseGet(() -> MovePace.first(step.batch(), now));
+        MovePace pace = memory.get().flatMap(MoveMemory::pace).orElseGet(() -> MovePace.first(step.batch(), now));
         return moves.next(pace.limits(step.batch()));
     }
 
     /** Returns the progress, and updates the copy speed in the step memory. */
     Progress progress(StepMemory<MoveMemory> memory, Instant now) {
-        MoveMemory known = memory.known().orElse(MoveMemory.NOTHING);
+        MoveMemory known = memory.get().orElse(MoveMemory.NOTHING);
         CopySpeed speed =
                 known.speed().orElseGet(() -> new CopySpeed(now, moves.left())).renewed(now, moves.left());
-        memory.keep(known.with(speed));
+        memory.set(known.with(speed));
         return progress.after(moves, speed.rest(now, moves.left()));
     }
 

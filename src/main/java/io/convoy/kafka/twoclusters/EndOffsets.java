@@ -55,7 +55,7 @@ public record EndOffsets(Instant firstRead, Map<String, Topic> topics) {
         });
         EndOffsets seen = new EndOffsets(before.map(EndOffsets::firstRead).orElse(context.now()), topics);
         if (!before.equals(Optional.of(seen))) {
-            context.notes().keep(key, seen);
+            context.notes().put(key, seen);
         }
         return seen;
     }

@@ -59,7 +59,7 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
                     + (isLast ? " to their ends" : " except for " + step.behind() + " records of each at most"));
         }
         Progress progress = progress(logs, left);
-        return trouble.map(found -> found.outcome(progress.with(found.detail()), SOON))
+        return trouble.map(found -> found.outcome(progress.appendDetail(found.detail()), SOON))
                 .orElseGet(() -> new Outcome.Waiting(progress, SOON));
     }
 

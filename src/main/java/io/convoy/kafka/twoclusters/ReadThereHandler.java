@@ -108,7 +108,7 @@ class ReadThereHandler implements StatelessHandler<ReadThere> {
                     topics.put(group.name(), all);
                 }
             }
-            notes.keep(KEY, new Subscriptions(topics));
+            notes.put(KEY, new Subscriptions(topics));
         }
     }
 }

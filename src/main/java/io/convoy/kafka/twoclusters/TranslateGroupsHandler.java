@@ -58,7 +58,7 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
         // Unchanged offsets prove nothing while MirrorMaker is not running.
         Optional<MirrorKeeper.Trouble> silent = keeper.tend(context.cluster(), context.now());
         if (silent.isPresent()) {
-            memory.forget();
+            memory.clear();
             return silent.get().outcome(Progress.unmeasured(silent.get().detail()), SOON);
         }
         return compared(step, context, memory);
@@ -73,10 +73,10 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                 .filter(group -> !GroupWaivers.isWaived(group.name(), context))
                 .toList();
         Translation translation = Translation.of(new ReadingView(source.logs(), awaited), destination, step.prefix());
-        Unchanged offsets = memory.known()
+        Unchanged offsets = memory.get()
                 .filter(known -> known.offsets().equals(translation.digest()))
                 .orElseGet(() -> new Unchanged(translation.digest(), context.now()));
-        memory.keep(offsets);
+        memory.set(offsets);
         Duration unchanged = Duration.between(offsets.since(), context.now());
         if (!translation.missing().isEmpty()) {
             return awaitMissing(step, translation.missing(), context);

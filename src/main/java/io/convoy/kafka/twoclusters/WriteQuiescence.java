@@ -20,10 +20,10 @@ record WriteQuiescence(Map<String, Long> written, Instant since, Instant now, Li
     /** Compares the snapshot with the previous poll's sample in the step memory, and stores the result there. */
     static WriteQuiescence of(ReadingView view, Instant now, StepMemory<WriteQuiescence> memory) {
         Map<String, Long> written = view.written();
-        WriteQuiescence seen = memory.known()
+        WriteQuiescence seen = memory.get()
                 .map(earlier -> earlier.next(written, now))
                 .orElseGet(() -> new WriteQuiescence(written, now, now, List.of()));
-        memory.keep(seen);
+        memory.set(seen);
         return seen;
     }
 

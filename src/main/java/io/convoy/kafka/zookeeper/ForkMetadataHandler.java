@@ -87,7 +87,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     @Override
     public Outcome advance(ForkMetadata step, StepContext context, StepMemory<Restarted> memory) {
         Provisioner provisioner = provisioners.apply(context.cluster());
-        Restarted known = memory.known().orElse(Restarted.NONE);
+        Restarted known = memory.get().orElse(Restarted.NONE);
         List<Member> members = new ArrayList<>();
         for (PlannedServer server : step.servers()) {
             ProvisionState state = provisioner.look(ForkOrders.orderOf(context.cluster(), step, server));
@@ -107,7 +107,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
             }
         }
         Next next = fork.next();
-        memory.keep(known.withElectingSince(
+        memory.set(known.withElectingSince(
                 next instanceof Next.AwaitLeader
                         ? known.electingSince().or(() -> Optional.of(context.now()))
                         : Optional.empty()));
@@ -122,7 +122,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     private Outcome act(
             Next next, ForkMetadata step, StepContext context, Provisioner provisioner, StepMemory<Restarted> memory) {
         ForkInstructions instructions = new ForkInstructions(step, context);
-        Restarted known = memory.known().orElseThrow();
+        Restarted known = memory.get().orElseThrow();
         if (next instanceof Next.Stop stop) {
             ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
             return state instanceof ProvisionState.ActionRequired action
@@ -133,7 +133,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
             MetadataTree.catchUp(stop.server().parsedEndpoint());
             ProvisionState state = provisioner.stop(ForkOrders.orderOf(context.cluster(), step, stop.server()));
             if (state instanceof ProvisionState.ActionRequired) {
-                memory.keep(
+                memory.set(
                         new Restarted(known.servers(), Optional.of(stop.server().id()), Optional.empty()));
                 return instructions.restartAnchor(stop.server());
             }
@@ -141,7 +141,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         }
         if (next instanceof Next.Start start) {
             ProvisionState state = provisioner.reconfigure(ForkOrders.orderOf(context.cluster(), step, start.server()));
-            memory.keep(known.with(start.server()));
+            memory.set(known.with(start.server()));
             return state instanceof ProvisionState.ActionRequired action
                     ? instructions.start(start.server(), action.instruction())
                     : report("Starting", start.server(), state);

@@ -51,13 +51,13 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
         return PatientLook.patiently(() -> {
             Sides.Side side = Sides.of(context.cluster(), clusters).fresh();
             K8ssandraDatacenter datacenter = side.datacenter(step.datacenter());
-            int failures = memory.known().map(Failures::count).orElse(0);
+            int failures = memory.get().map(Failures::count).orElse(0);
             // A backup name must be unique among all datacenters that share a storage bucket.
             String name = "convoy-"
                     + Digest.of(context.run() + " " + step.datacenter()).brief() + "-" + failures;
             Outcome outcome = follow(side.api(), datacenter, name);
             if (outcome instanceof Outcome.Failed) {
-                memory.keep(new Failures(failures + 1));
+                memory.set(new Failures(failures + 1));
             }
             return outcome;
         });

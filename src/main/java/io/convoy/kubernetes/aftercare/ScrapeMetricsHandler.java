@@ -47,14 +47,14 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
     public Outcome advance(ScrapeMetrics step, StepContext context, StepMemory<Scraped> memory) {
         return PatientLook.patiently(() -> {
             Map<String, String> said =
-                    new TreeMap<>(memory.known().map(Scraped::byPod).orElse(Map.of()));
+                    new TreeMap<>(memory.get().map(Scraped::byPod).orElse(Map.of()));
             Map<String, Endpoint> pods =
                     pods(Sides.of(context.cluster(), clusters).fresh());
             pods.entrySet().stream()
                     .filter(pod -> !said.containsKey(pod.getKey()))
                     .findFirst()
                     .ifPresent(pod -> said.put(pod.getKey(), pod.getKey() + " " + scrape(pod.getValue())));
-            memory.keep(new Scraped(said));
+            memory.set(new Scraped(said));
             return said.keySet().containsAll(pods.keySet())
                     ? new Outcome.Done(List.copyOf(said.values()))
                     : Outcome.waiting(said.size() + " of " + pods.size() + " pods were asked", Duration.ZERO);

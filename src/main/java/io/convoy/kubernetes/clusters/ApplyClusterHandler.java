@@ -63,9 +63,9 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                 return Outcome.waiting(
                         "An earlier K8ssandraCluster " + manifest.name() + " is still being deleted", LOOK_AGAIN);
             }
-            if (found.isEmpty() || memory.known().isEmpty()) {
+            if (found.isEmpty() || memory.get().isEmpty()) {
                 side.api().apply(ResourceKind.K8SSANDRA_CLUSTER, manifest);
-                memory.keep(new Applied(context.now()));
+                memory.set(new Applied(context.now()));
                 return Outcome.waiting("The K8ssandraCluster " + manifest.name() + " was applied", LOOK_AGAIN);
             }
             return judge(found.get(), side);

@@ -47,7 +47,7 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                     .filter(resource -> !resource.isBeingDeleted())
                     .forEach(resource -> side.api()
                             .delete(ResourceKind.K8SSANDRA_CLUSTER, side.at().namespace(), step.name()));
-            BegunDeletion.keep(context.notes(), context.step(), context.now());
+            BegunDeletion.save(context.notes(), context.step(), context.now());
             return Outcome.waiting(
                     "Deleting " + step.name() + ": "
                             + String.join(

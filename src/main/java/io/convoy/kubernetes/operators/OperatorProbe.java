@@ -1,6 +1,6 @@
 package io.convoy.kubernetes.operators;
 
-import io.convoy.execution.run.ChangeProbe;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
@@ -21,7 +21,7 @@ import java.util.List;
  * changes to its cluster.
  */
 @Singleton
-final class OperatorProbe implements ChangeProbe {
+final class OperatorProbe implements DriftProbe {
 
     private final KubernetesClusters clusters;
 
@@ -36,10 +36,10 @@ final class OperatorProbe implements ChangeProbe {
 
     @Override
     public List<Difference> differences(Cluster cluster, Position at) {
-        if (at.begun(ResumeOperators.class).findAny().isPresent()) {
+        if (at.startedSteps(ResumeOperators.class).findAny().isPresent()) {
             return List.of();
         }
-        List<Operator> paused = at.done(PauseOperators.class)
+        List<Operator> paused = at.completedSteps(PauseOperators.class)
                 .flatMap(step -> step.operators().stream())
                 .toList();
         return paused.isEmpty()

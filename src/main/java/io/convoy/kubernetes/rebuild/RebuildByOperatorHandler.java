@@ -72,11 +72,11 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
                     + step.source() + ", and failed on none");
         }
         FailedTask failed = new FailedTask(task.uid());
-        if (memory.known().equals(Optional.of(failed))) {
+        if (memory.get().equals(Optional.of(failed))) {
             order.deleteTask();
             return Outcome.waiting("Replacing the failed task " + order.taskName(), LOOK_AGAIN);
         }
-        memory.keep(failed);
+        memory.set(failed);
         return Outcome.retry("The task " + order.taskName() + " " + fault.get());
     }
 

@@ -55,11 +55,11 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
                         "Only " + pods.size() + " of " + datacenter.size() + " pods have an address", LOOK_AGAIN);
             }
             Map<String, String> jobs =
-                    new TreeMap<>(memory.known().map(Jobs::byPod).orElse(Map.of()));
+                    new TreeMap<>(memory.get().map(Jobs::byPod).orElse(Map.of()));
             try {
                 return advance(step, ManagementJobs.of(side, datacenter), pods, jobs);
             } finally {
-                memory.keep(new Jobs(jobs));
+                memory.set(new Jobs(jobs));
             }
         });
     }

@@ -1,7 +1,7 @@
 package io.convoy.provision.orders;
 
 import io.convoy.base.StepId;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedStep;
@@ -21,10 +21,10 @@ import java.util.Optional;
 public class PlanOrders {
 
     private final PlanService plans;
-    private final Runs runs;
+    private final RunService runs;
     private final List<OrderSource> sources;
 
-    PlanOrders(PlanService plans, Runs runs, @All List<OrderSource> sources) {
+    PlanOrders(PlanService plans, RunService runs, @All List<OrderSource> sources) {
         this.plans = plans;
         this.runs = runs;
         this.sources = sources;
@@ -41,7 +41,7 @@ public class PlanOrders {
      * Returns the orders of the plan that the cluster's active run follows, or else of its newest plan, in step order.
      */
     public List<PlannedOrder> listOrders(Cluster cluster) {
-        PlanRevision plan = runs.latest(cluster.name())
+        PlanRevision plan = runs.findLatest(cluster.name())
                 .filter(run -> !run.state().isFinal())
                 .map(run -> plans.requireRevision(cluster.name(), run.planRevision()))
                 .orElseGet(() -> plans.requireRevision(cluster.name(), PlanService.LATEST));

@@ -40,7 +40,7 @@ public final class Driver {
     /** Continues a run that started before the simulation. */
     void takeUp(Journey journey) {
         if (stage.of(journey.member).needsAttention()) {
-            journey.moveTo(journey.active().gaveUp("It needed attention when the simulation began"));
+            journey.moveTo(journey.active().needsAttention("It needed attention when the simulation began"));
             person(journey);
             return;
         }
@@ -81,7 +81,7 @@ public final class Driver {
 
     void resume(Journey journey) {
         if (journey.state() instanceof RunState.Paused paused) {
-            move(journey, paused.goesOn(), PERSON);
+            move(journey, paused.resume(), PERSON);
             goOn(journey);
         }
     }
@@ -146,7 +146,7 @@ public final class Driver {
         if (failed) {
             chronicle.run(agenda.now(), journey, "step.gave-up", Actor.CONVOY);
             journey.work(Work.NONE);
-            journey.moveTo(journey.active().gaveUp("Simulated failure"));
+            journey.moveTo(journey.active().needsAttention("Simulated failure"));
             attend(journey, true);
             person(journey);
             return;
@@ -177,7 +177,7 @@ public final class Driver {
         }
         int occasion = journey.number * 1000 + journey.attempt();
         boolean back = !journey.isPastReturn() && chance.turnsBack(journey.member.place(), journey.step(), occasion);
-        move(journey, back ? attention.rollBack() : attention.goesOn(), PERSON);
+        move(journey, back ? attention.rollBack() : attention.resume(), PERSON);
         attend(journey, false);
         goOn(journey);
     }

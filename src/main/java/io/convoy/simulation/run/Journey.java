@@ -57,7 +57,7 @@ public final class Journey {
     }
 
     private RunState.Active standing(RunState.Pending pending) {
-        return course.at() == 0 ? pending.started() : RunState.moving(course.at(), RunState.Direction.FORWARD);
+        return course.at() == 0 ? pending.started() : RunState.inProgressAt(course.at(), RunState.Direction.FORWARD);
     }
 
     void moveTo(RunState next) {
@@ -86,7 +86,7 @@ public final class Journey {
     }
 
     void begin() {
-        state = active().goesOn();
+        state = active().resume();
         work = Work.UNDER_WAY;
         started = true;
         (isBack() ? attemptsBack : attempts)[step()]++;

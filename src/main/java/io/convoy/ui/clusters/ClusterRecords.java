@@ -1,12 +1,12 @@
 package io.convoy.ui.clusters;
 
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.ClusterHistory;
-import io.convoy.nodestatus.NodeStatuses;
+import io.convoy.nodestatus.NodeStatusService;
 import io.convoy.plan.review.PlanService;
 import io.convoy.wave.people.Explanation;
 import jakarta.inject.Singleton;
@@ -17,19 +17,19 @@ import java.util.Optional;
 @Singleton
 class ClusterRecords {
 
-    private final NodeStatuses statuses;
+    private final NodeStatusService statuses;
     private final SchemaPermits permits;
     private final OperatorFreezes freezes;
     private final PlanService plans;
-    private final Runs runs;
+    private final RunService runs;
     private final ClusterHistory history;
 
     ClusterRecords(
-            NodeStatuses statuses,
+            NodeStatusService statuses,
             SchemaPermits permits,
             OperatorFreezes freezes,
             PlanService plans,
-            Runs runs,
+            RunService runs,
             ClusterHistory history) {
         this.statuses = statuses;
         this.permits = permits;
@@ -44,12 +44,12 @@ class ClusterRecords {
                 summary,
                 cluster.datacenters(),
                 why,
-                statuses.lastSeen(cluster),
-                permits.open(cluster.name()),
+                statuses.readLastKnown(cluster),
+                permits.listOpen(cluster.name()),
                 freezes.find(cluster.name()),
                 plans.listRevisions(cluster.name()),
                 plans.findActiveApproval(cluster.name()),
-                runs.of(cluster.name()),
+                runs.listByCluster(cluster.name()),
                 history.listRecentChanges(cluster.name()));
     }
 

@@ -52,7 +52,7 @@ class FreezeResource {
             @FormParam("duration") @Nullable String duration) {
         Cluster cluster = clusters.named(name).cluster();
         Instant until = clock.instant().plus(Durations.parse(Objects.requireNonNullElse(duration, ""), "/duration"));
-        freezes.set(cluster, Pages.reason(reason), until, caller.actor());
+        freezes.setFreeze(cluster, Pages.reason(reason), until, caller.actor());
         return pages.next("/ui/clusters/" + cluster.name(), "The schema is frozen");
     }
 
@@ -62,7 +62,7 @@ class FreezeResource {
     @Operation(hidden = true)
     public Response unfreeze(@PathParam("name") String name) {
         Cluster cluster = clusters.named(name).cluster();
-        boolean isGone = freezes.lift(cluster, caller.actor());
+        boolean isGone = freezes.liftFreeze(cluster, caller.actor());
         return pages.next(
                 "/ui/clusters/" + cluster.name(),
                 isGone ? "The freeze is lifted" : "The freeze ends as soon as the nodes answer");

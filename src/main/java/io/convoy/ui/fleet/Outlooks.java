@@ -2,7 +2,7 @@ package io.convoy.ui.fleet;
 
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.StepReport;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class Outlooks {
 
-    private final Runs runs;
+    private final RunService runs;
     private final Timelines timelines;
 
-    Outlooks(Runs runs, Timelines timelines) {
+    Outlooks(RunService runs, Timelines timelines) {
         this.runs = runs;
         this.timelines = timelines;
     }
@@ -38,15 +38,15 @@ class Outlooks {
     record Outlook(long done, int steps, @Nullable Instant start) {}
 
     Function<ClusterSummary, Outlook> present() {
-        Map<ClusterName, Run> active = runs.active().stream().collect(Collectors.toMap(Run::cluster, run -> run));
+        Map<ClusterName, Run> active = runs.listActive().stream().collect(Collectors.toMap(Run::cluster, run -> run));
         Function<ClusterName, Optional<Instant>> starts = timelines.starts();
         return cluster -> {
             ClusterName name = new ClusterName(cluster.name());
             List<StepReport> steps =
-                    Optional.ofNullable(active.get(name)).map(runs::steps).orElse(List.of());
+                    Optional.ofNullable(active.get(name)).map(runs::listSteps).orElse(List.of());
             return new Outlook(
                     steps.stream()
-                            .filter(step -> step.status() == RunReport.Status.DONE)
+                            .filter(step -> step.status() == RunReport.StepStatus.DONE)
                             .count(),
                     steps.size(),
                     cluster.state().equals("NOT_STARTED") ? starts.apply(name).orElse(null) : null);

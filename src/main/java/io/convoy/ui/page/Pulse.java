@@ -1,7 +1,7 @@
 package io.convoy.ui.page;
 
 import io.convoy.audit.AuditLog;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
@@ -12,14 +12,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 public class Pulse {
 
     private final AuditLog audit;
-    private final Runs runs;
+    private final RunService runs;
 
-    Pulse(AuditLog audit, Runs runs) {
+    Pulse(AuditLog audit, RunService runs) {
         this.audit = audit;
         this.runs = runs;
     }
 
     public String now() {
-        return audit.lastSequence() + "-" + runs.moves();
+        return audit.lastSequence() + "-" + runs.changeCounter();
     }
 }

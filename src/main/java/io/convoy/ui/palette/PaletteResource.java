@@ -5,7 +5,7 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.FleetList;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.identity.roles.Permission;
@@ -34,10 +34,10 @@ class PaletteResource {
 
     private final Pages pages;
     private final FleetList fleet;
-    private final Runs runs;
+    private final RunService runs;
     private final CallerRights rights;
 
-    PaletteResource(Pages pages, FleetList fleet, Runs runs, CallerRights rights) {
+    PaletteResource(Pages pages, FleetList fleet, RunService runs, CallerRights rights) {
         this.pages = pages;
         this.fleet = fleet;
         this.runs = runs;
@@ -68,7 +68,7 @@ class PaletteResource {
                                 .flatMap(cluster -> Stream.ofNullable(cluster.wave()))
                                 .distinct()
                                 .map(wave -> new Destination(wave, "wave", "/ui/waves/" + Address.encoded(wave))),
-                        runs.latest().values().stream()
+                        runs.latestByCluster().values().stream()
                                 .filter(run -> rights.see(run.cluster()))
                                 .flatMap(run -> ofRun(page, run)))
                 .flatMap(some -> some);

@@ -2,7 +2,7 @@ package io.convoy.ui.proof;
 
 import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
@@ -33,10 +33,10 @@ class EvidenceListResource {
     private static final int MOST_SHOWN = 500;
 
     private final Pages pages;
-    private final Runs runs;
+    private final RunService runs;
     private final CallerRights rights;
 
-    EvidenceListResource(Pages pages, Runs runs, CallerRights rights) {
+    EvidenceListResource(Pages pages, RunService runs, CallerRights rights) {
         this.pages = pages;
         this.runs = runs;
         this.rights = rights;
@@ -69,7 +69,7 @@ class EvidenceListResource {
     public TemplateInstance list(@QueryParam("q") @Nullable String text) {
         PageView page = pages.of(Section.EVIDENCE, "Evidence");
         String wanted = text == null ? "" : text.strip();
-        List<ProofRow> found = runs.latest().entrySet().stream()
+        List<ProofRow> found = runs.latestByCluster().entrySet().stream()
                 .filter(run -> run.getKey().value().contains(wanted) && rights.see(run.getKey()))
                 .map(Map.Entry::getValue)
                 .sorted(Comparator.comparing(Run::changedAt).reversed())

@@ -1,7 +1,7 @@
 package io.convoy.ui.runs;
 
 import io.convoy.chart.LatencyChart;
-import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.latency.LatencyStore.LatencySample;
 import io.convoy.execution.run.ClientLatency;
 import io.quarkus.qute.RawString;
 import java.time.Duration;
@@ -23,7 +23,7 @@ record ClientsView(List<Moment> moments, RawString chart) {
     static final int MOST = 200;
 
     /** Returns the view, or empty if there are no samples yet. */
-    static Optional<ClientsView> of(List<Sample> samples, ZoneId zone) {
+    static Optional<ClientsView> of(List<LatencySample> samples, ZoneId zone) {
         if (samples.isEmpty()) {
             return Optional.empty();
         }
@@ -36,7 +36,7 @@ record ClientsView(List<Moment> moments, RawString chart) {
         return Optional.of(new ClientsView(moments, new RawString(LatencyChart.render(points, zone))));
     }
 
-    private static LatencyChart.Point point(Sample sample) {
+    private static LatencyChart.Point point(LatencySample sample) {
         return new LatencyChart.Point(
                 sample.at(),
                 millis(sample.latency().median()),

@@ -4,7 +4,7 @@ import io.convoy.api.runs.StepView;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.RunReport.Status;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.ui.page.Look;
@@ -33,7 +33,7 @@ record Replay(int number, int events, List<PhaseView> phases, List<Event> latest
      *
      * @param status the step's status after the event
      */
-    record Event(Instant at, PlannedStep step, Status status, List<String> notes) {
+    record Event(Instant at, PlannedStep step, StepStatus status, List<String> notes) {
 
         public Look look() {
             return Look.ofStep(status.name());
@@ -48,7 +48,7 @@ record Replay(int number, int events, List<PhaseView> phases, List<Event> latest
                 .flatMap(List::stream)
                 .toList();
         int number = Math.min(wanted, all.size());
-        Map<StepId, Status> then = new HashMap<>();
+        Map<StepId, StepStatus> then = new HashMap<>();
         all.subList(0, number).forEach(event -> then.put(event.step().id(), event.status()));
         List<Event> latest = new ArrayList<>(all.subList(Math.max(0, number - LISTED), number));
         Collections.reverse(latest);
@@ -60,16 +60,16 @@ record Replay(int number, int events, List<PhaseView> phases, List<Event> latest
                 latest);
     }
 
-    private static StepView view(PlannedStep step, Map<StepId, Status> then) {
+    private static StepView view(PlannedStep step, Map<StepId, StepStatus> then) {
         return StepView.of(
-                new StepReport(step, then.getOrDefault(step.id(), Status.PENDING), List.of()), Instant.EPOCH);
+                new StepReport(step, then.getOrDefault(step.id(), StepStatus.PENDING), List.of()), Instant.EPOCH);
     }
 
     private static List<Event> events(PlannedStep step, Attempt attempt) {
         boolean back = attempt.direction() == RunState.Direction.BACK;
-        Event begin = new Event(attempt.startedAt(), step, back ? Status.UNDOING : Status.UNDER_WAY, List.of());
-        Status complete = back ? Status.UNDONE : Status.DONE;
-        Status end = attempt.result().equals(Optional.of(Attempt.Result.DONE)) ? complete : Status.FAILED;
+        Event begin = new Event(attempt.startedAt(), step, back ? StepStatus.UNDOING : StepStatus.UNDER_WAY, List.of());
+        StepStatus complete = back ? StepStatus.UNDONE : StepStatus.DONE;
+        StepStatus end = attempt.result().equals(Optional.of(Attempt.Result.DONE)) ? complete : StepStatus.FAILED;
         return attempt.endedAt()
                 .map(at -> List.of(begin, new Event(at, step, end, attempt.notes())))
                 .orElse(List.of(begin));

@@ -3,7 +3,7 @@ package io.convoy.ui.runs;
 import io.convoy.base.DurationText;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport;
-import io.convoy.execution.store.RunReport.Status;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Plurals;
@@ -86,7 +86,7 @@ record RunAct(
             return Optional.empty();
         }
         List<PlannedStep> undone = new ArrayList<>(report.steps().stream()
-                .filter(step -> step.status() != Status.PENDING)
+                .filter(step -> step.status() != StepStatus.PENDING)
                 .map(StepReport::planned)
                 .filter(step -> step.undo().step().isPresent())
                 .toList());

@@ -3,7 +3,7 @@ package io.convoy.ui.runs;
 import io.convoy.api.http.CallerRights;
 import io.convoy.api.http.Needs;
 import io.convoy.api.inventory.RunStates;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 class RunListResource {
 
     private final Pages pages;
-    private final Runs runs;
+    private final RunService runs;
     private final CallerRights rights;
 
-    RunListResource(Pages pages, Runs runs, CallerRights rights) {
+    RunListResource(Pages pages, RunService runs, CallerRights rights) {
         this.pages = pages;
         this.runs = runs;
         this.rights = rights;
@@ -49,7 +49,7 @@ class RunListResource {
             @QueryParam("state") @Nullable String state, @QueryParam("page") @Nullable String number) {
         PageView page = pages.of(Section.RUNS, "Runs");
         List<Run> seen =
-                runs.all().stream().filter(run -> rights.see(run.cluster())).toList();
+                runs.listAll().stream().filter(run -> rights.see(run.cluster())).toList();
         String wanted = state == null || state.isBlank() ? "" : Objects.requireNonNullElse(RunStates.parse(state), "");
         return new RunListPage(page, new RunList(seen, wanted, Pages.number(number), pages.address()));
     }

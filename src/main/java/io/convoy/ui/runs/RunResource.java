@@ -7,7 +7,7 @@ import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.RunAbandonment;
 import io.convoy.execution.engine.RunOverrides;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 class RunResource {
 
     private final Pages pages;
-    private final Runs runs;
+    private final RunService runs;
     private final RunOrders orders;
     private final Surroundings surroundings;
     private final CallerRights rights;
@@ -46,7 +46,7 @@ class RunResource {
 
     RunResource(
             Pages pages,
-            Runs runs,
+            RunService runs,
             RunOrders orders,
             Surroundings surroundings,
             CallerRights rights,
@@ -74,7 +74,7 @@ class RunResource {
     @Operation(hidden = true)
     public TemplateInstance page(@PathParam("id") String id, @QueryParam("phase") @Nullable String phase) {
         PageView page = pages.of(Section.RUNS, "Run of");
-        RunReport report = runs.report(RunId.parse(id));
+        RunReport report = runs.createReport(RunId.parse(id));
         Optional<Integer> chosen = Optional.ofNullable(phase)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt);
@@ -96,7 +96,7 @@ class RunResource {
     @Needs(Permission.FLEET_READ)
     @Operation(hidden = true)
     public TemplateInstance replay(@PathParam("id") String id, @QueryParam("event") @Nullable String event) {
-        RunReport report = runs.report(RunId.parse(id));
+        RunReport report = runs.createReport(RunId.parse(id));
         return new ReplayPage(
                 pages.of(Section.RUNS, "Replay of " + report.run().cluster()).still(),
                 report.run(),

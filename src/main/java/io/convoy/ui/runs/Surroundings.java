@@ -1,8 +1,8 @@
 package io.convoy.ui.runs;
 
-import io.convoy.execution.latency.Latencies;
+import io.convoy.execution.latency.LatencyStore;
 import io.convoy.execution.run.Run;
-import io.convoy.execution.watch.ToldChanges;
+import io.convoy.execution.watch.ReportedDrift;
 import io.convoy.hooks.delivery.Delivery;
 import io.convoy.hooks.delivery.DeliveryStore;
 import io.convoy.hooks.permits.Permit;
@@ -20,12 +20,12 @@ class Surroundings {
 
     private static final int DELIVERIES = 10;
 
-    private final Latencies latencies;
-    private final ToldChanges changes;
+    private final LatencyStore latencies;
+    private final ReportedDrift changes;
     private final SchemaPermits permits;
     private final DeliveryStore deliveries;
 
-    Surroundings(Latencies latencies, ToldChanges changes, SchemaPermits permits, DeliveryStore deliveries) {
+    Surroundings(LatencyStore latencies, ReportedDrift changes, SchemaPermits permits, DeliveryStore deliveries) {
         this.latencies = latencies;
         this.changes = changes;
         this.permits = permits;
@@ -38,7 +38,7 @@ class Surroundings {
      * @param changes the reported drift
      * @param calls the most recent webhook deliveries
      */
-    record Others(List<ToldChanges.ToldChange> changes, List<Permit> permits, List<Call> calls) {}
+    record Others(List<ReportedDrift.ToldChange> changes, List<Permit> permits, List<Call> calls) {}
 
     /** One webhook delivery. The response text is omitted, because only administrators may read it. */
     record Call(Instant at, String type, String receiver, String verdict) {
@@ -48,7 +48,7 @@ class Surroundings {
                     sent.sentAt(),
                     sent.type(),
                     sent.receiver(),
-                    sent.end()
+                    sent.result()
                             .map(end -> end.verdict()
                                     .name()
                                     .toLowerCase(Locale.ROOT)
@@ -58,14 +58,14 @@ class Surroundings {
     }
 
     Optional<ClientsView> clients(Run run, ZoneId zone) {
-        return ClientsView.of(latencies.of(run.id(), ClientsView.MOST), zone);
+        return ClientsView.of(latencies.listSamples(run.id(), ClientsView.MOST), zone);
     }
 
     Others others(Run run) {
         return new Others(
-                changes.of(run.id()),
-                run.state().isFinal() ? List.of() : permits.open(run.cluster()),
-                deliveries.ofRun(run.id(), Long.MAX_VALUE, DELIVERIES).stream()
+                changes.listByRun(run.id()),
+                run.state().isFinal() ? List.of() : permits.listOpen(run.cluster()),
+                deliveries.listByRun(run.id(), Long.MAX_VALUE, DELIVERIES).stream()
                         .map(Call::of)
                         .toList());
     }

@@ -27,7 +27,7 @@ record WaysOut(
         List<StepObjection> waivable,
         List<Leftover> left) {
 
-    static WaysOut of(RunReport report, Optional<RunOverrides.Requirement> override, List<Leftover> left) {
+    static WaysOut of(RunReport report, Optional<RunOverrides.OverrideRequirement> override, List<Leftover> left) {
         RunState state = report.run().state();
         Optional<RunReport.StepReport> current =
                 state instanceof RunState.Active at ? Optional.of(report.steps().get(at.step())) : Optional.empty();
@@ -36,8 +36,8 @@ record WaysOut(
                 current.filter(step -> override.isPresent())
                         .map(step -> step.planned().id().value())
                         .orElse(null),
-                override.map(RunOverrides.Requirement::losses).orElse(List.of()),
-                override.filter(RunOverrides.Requirement::liftsGuard).isPresent(),
+                override.map(RunOverrides.OverrideRequirement::losses).orElse(List.of()),
+                override.filter(RunOverrides.OverrideRequirement::liftsGuard).isPresent(),
                 current
                         .flatMap(step -> step.findRequest(state))
                         .flatMap(OperatorRequest::objections)

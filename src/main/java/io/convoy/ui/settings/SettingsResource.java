@@ -74,7 +74,7 @@ class SettingsResource {
                 may(Permission.TOKEN_READ)
                         ? tokens.listAll().stream().map(TokenRow::new).toList()
                         : List.of(),
-                may(Permission.AUDIT_READ) ? subscribers.reports() : List.of());
+                may(Permission.AUDIT_READ) ? subscribers.listReports() : List.of());
     }
 
     private boolean may(Permission permission) {
@@ -108,7 +108,7 @@ class SettingsResource {
             throw Refusal.invalidAt("/after", "'" + given + "' is not the number of an audit entry");
         }
         Optional<Long> place = given.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(given));
-        SubscriberReport report = subscribers.redeliver(receiver == null ? "" : receiver, place, caller.actor());
+        SubscriberReport report = subscribers.redeliverEvents(receiver == null ? "" : receiver, place, caller.actor());
         return pages.next("/ui/settings#subscribers", report.receiver() + " receives the events again now");
     }
 }

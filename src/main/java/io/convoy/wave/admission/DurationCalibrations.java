@@ -1,6 +1,6 @@
 package io.convoy.wave.admission;
 
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport.StepReport;
@@ -29,14 +29,14 @@ public class DurationCalibrations {
 
     private static final Duration KEPT = Duration.ofMinutes(1);
 
-    private final Runs runs;
+    private final RunService runs;
     private final Clock clock;
     private final ReentrantLock learning = new ReentrantLock();
     private volatile Known known = new Known(DurationCalibration.AS_EXPECTED, Instant.MIN);
 
     private record Known(DurationCalibration tempo, Instant until) {}
 
-    DurationCalibrations(Runs runs, Clock clock) {
+    DurationCalibrations(RunService runs, Clock clock) {
         this.runs = runs;
         this.clock = clock;
     }
@@ -54,7 +54,7 @@ public class DurationCalibrations {
     }
 
     private DurationCalibration learned() {
-        List<StepReport> steps = QuarkusTransaction.requiringNew().call(() -> runs.succeeded(LEARNED_FROM)).stream()
+        List<StepReport> steps = QuarkusTransaction.requiringNew().call(() -> runs.listSucceeded(LEARNED_FROM)).stream()
                 .flatMap(this::steps)
                 .toList();
         return DurationCalibration.learned(
@@ -68,7 +68,7 @@ public class DurationCalibrations {
     /** Returns a run's steps, or none if its plan is unreadable, so that one damaged run does not block admission. */
     private Stream<StepReport> steps(Run run) {
         try {
-            return QuarkusTransaction.requiringNew().call(() -> runs.report(run.id())).steps().stream();
+            return QuarkusTransaction.requiringNew().call(() -> runs.createReport(run.id())).steps().stream();
         } catch (RuntimeException e) {
             LOG.debugf(e, "The step durations of run %s cannot be read", run.id());
             return Stream.empty();

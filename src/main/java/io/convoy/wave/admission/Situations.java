@@ -1,7 +1,7 @@
 package io.convoy.wave.admission;
 
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.program.decide.ClusterProgress;
@@ -24,11 +24,11 @@ class Situations {
 
     private final ProgramStore store;
     private final HoldStore holds;
-    private final Runs runs;
+    private final RunService runs;
     private final ApprovedPlans plans;
     private final Clock clock;
 
-    Situations(ProgramStore store, HoldStore holds, Runs runs, ApprovedPlans plans, Clock clock) {
+    Situations(ProgramStore store, HoldStore holds, RunService runs, ApprovedPlans plans, Clock clock) {
         this.store = store;
         this.holds = holds;
         this.runs = runs;
@@ -38,7 +38,7 @@ class Situations {
 
     Situation of(Roster roster) {
         Known known = new Known(
-                runs.latest(),
+                runs.latestByCluster(),
                 plans.obstacles(),
                 store.choices(),
                 roster.program().limits().count(Measure.PAST_RETURN));
@@ -86,7 +86,7 @@ class Situations {
         return new ClusterProgress(
                 Phase.MOVING,
                 run.createdAt(),
-                returnCounts && runs.hasPassedReturn(run),
+                returnCounts && runs.hasPassedPointOfNoReturn(run),
                 run.state() instanceof RunState.NeedsAttention,
                 Optional.empty());
     }

@@ -2,7 +2,7 @@ package io.convoy.wave.admission;
 
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.plan.review.Approval;
 import io.convoy.program.decide.Thresholds;
@@ -21,11 +21,11 @@ class Starts {
 
     private final ProgramStore store;
     private final ApprovedPlans plans;
-    private final Runs runs;
+    private final RunService runs;
     private final Waves waves;
     private final AuditLog audit;
 
-    Starts(ProgramStore store, ApprovedPlans plans, Runs runs, Waves waves, AuditLog audit) {
+    Starts(ProgramStore store, ApprovedPlans plans, RunService runs, Waves waves, AuditLog audit) {
         this.store = store;
         this.plans = plans;
         this.runs = runs;

@@ -1,6 +1,6 @@
 package io.convoy.wave.admission;
 
-import io.convoy.execution.engine.HoldFence;
+import io.convoy.execution.engine.AdmissionLocks;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.StartPermission;
 import io.convoy.execution.run.UpcomingStep;
@@ -27,10 +27,10 @@ class StepGuard implements StartPermission {
     private final HoldStore holds;
     private final Rosters rosters;
     private final Situations situations;
-    private final HoldFence fence;
+    private final AdmissionLocks fence;
     private final DurationCalibrations tempos;
 
-    StepGuard(HoldStore holds, Rosters rosters, Situations situations, HoldFence fence, DurationCalibrations tempos) {
+    StepGuard(HoldStore holds, Rosters rosters, Situations situations, AdmissionLocks fence, DurationCalibrations tempos) {
         this.holds = holds;
         this.rosters = rosters;
         this.situations = situations;
@@ -39,7 +39,7 @@ class StepGuard implements StartPermission {
     }
 
     @Override
-    public Optional<String> withheld(Run run, UpcomingStep ahead, Instant now) {
+    public Optional<String> findWithholdReason(Run run, UpcomingStep ahead, Instant now) {
         Roster roster = rosters.present();
         Member member = roster.find(run.cluster()).orElseGet(() -> leftProgram(run, roster.program()));
         return StepAdmission.keeper(member, holds.all(), next(ahead), now)
@@ -48,17 +48,17 @@ class StepGuard implements StartPermission {
     }
 
     private Optional<WithholdReason> passing(Roster roster, Member member, UpcomingStep ahead) {
-        if (!ahead.passesReturn()
+        if (!ahead.passesPointOfNoReturn()
                 || ahead.begun()
                 || roster.find(member.cluster()).isEmpty()) {
             return Optional.empty();
         }
-        fence.beforeReturn();
+        fence.lockPointOfNoReturn();
         return StepAdmission.passing(roster, situations.of(roster), member);
     }
 
     @Override
-    public Duration longest(Duration expected) {
+    public Duration estimateP90(Duration expected) {
         return tempos.present().longest(expected);
     }
 

@@ -4,7 +4,7 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.RunState;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.decide.Thresholds;
@@ -28,11 +28,11 @@ public class Waves {
 
     private final ProgramStore store;
     private final WaveReports reports;
-    private final Runs runs;
+    private final RunService runs;
     private final AuditLog audit;
     private final Clock clock;
 
-    Waves(ProgramStore store, WaveReports reports, Runs runs, AuditLog audit, Clock clock) {
+    Waves(ProgramStore store, WaveReports reports, RunService runs, AuditLog audit, Clock clock) {
         this.store = store;
         this.reports = reports;
         this.runs = runs;
@@ -62,7 +62,7 @@ public class Waves {
     @Transactional
     public void resume(String wave, Actor by) {
         accept(wave, by);
-        runs.active().stream()
+        runs.listActive().stream()
                 .filter(run -> run.wave().equals(wave) && run.state() instanceof RunState.Paused)
                 .forEach(run -> runs.resume(run.id(), by));
     }
@@ -110,7 +110,7 @@ public class Waves {
         store.lock();
         int borne = store.waves().getOrDefault(name, WaveStanding.PLANNED).failuresBorne();
         change(name, new WaveStanding(state, borne), reason, by);
-        runs.active().stream().filter(run -> run.wave().equals(name)).forEach(run -> runs.pause(run.id(), by));
+        runs.listActive().stream().filter(run -> run.wave().equals(name)).forEach(run -> runs.pause(run.id(), by));
     }
 
     private Wave existing(String name) {

@@ -4,7 +4,7 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.wave.store.Choice;
@@ -20,11 +20,11 @@ import java.util.Optional;
 public class Choices {
 
     private final ProgramStore store;
-    private final Runs runs;
+    private final RunService runs;
     private final AuditLog audit;
     private final Clock clock;
 
-    Choices(ProgramStore store, Runs runs, AuditLog audit, Clock clock) {
+    Choices(ProgramStore store, RunService runs, AuditLog audit, Clock clock) {
         this.store = store;
         this.runs = runs;
         this.audit = audit;
@@ -38,7 +38,7 @@ public class Choices {
             throw Refusal.invalidAt("/reason", "A reason is required to skip a cluster");
         }
         store.lock();
-        runs.latest(cluster).map(Run::state).ifPresent(state -> refuse(cluster, state));
+        runs.findLatest(cluster).map(Run::state).ifPresent(state -> refuse(cluster, state));
         choose(cluster, new Choice(true, reason, by.name(), clock.instant()), "cluster.skipped", by);
     }
 
@@ -46,7 +46,7 @@ public class Choices {
     @Transactional
     public void retry(ClusterName cluster, Actor by) {
         store.lock();
-        Optional<RunState> last = runs.latest(cluster).map(Run::state);
+        Optional<RunState> last = runs.findLatest(cluster).map(Run::state);
         boolean rolledBack = last.filter(RunState.RolledBack.class::isInstance).isPresent();
         boolean skipped = Optional.ofNullable(store.choices().get(cluster))
                 .filter(Choice::skips)

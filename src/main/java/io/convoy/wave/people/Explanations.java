@@ -1,11 +1,11 @@
 package io.convoy.wave.people;
 
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.store.RunReport.Status;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.program.decide.Admission;
 import io.convoy.program.decide.NextStep;
@@ -31,11 +31,11 @@ public class Explanations {
             Set.of("WAVE_BEGINS", "WAVE_AFTER", "SOAKING", "PILOTS", "AFTER", "CLOSED", "AT_LIMIT");
 
     private final WaveReports reports;
-    private final Runs runs;
+    private final RunService runs;
     private final ApprovedPlans plans;
     private final Forecasts forecasts;
 
-    Explanations(WaveReports reports, Runs runs, ApprovedPlans plans, Forecasts forecasts) {
+    Explanations(WaveReports reports, RunService runs, ApprovedPlans plans, Forecasts forecasts) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
@@ -64,14 +64,14 @@ public class Explanations {
         if (phase == Phase.NOT_STARTED) {
             return Optional.empty();
         }
-        return Optional.of(runs.latest(cluster)
+        return Optional.of(runs.findLatest(cluster)
                 .map(run -> ofRun(run, member, situation))
                 .orElseGet(() -> still(cluster, "It is in no wave: name it in the program (./convoy program FILE)")));
     }
 
     private Explanation ofRun(Run run, Optional<Member> member, Situation situation) {
         Optional<StepReport> step = run.state() instanceof RunState.Active at
-                ? runs.steps(run).stream().skip(at.step()).findFirst()
+                ? runs.listSteps(run).stream().skip(at.step()).findFirst()
                 : Optional.empty();
         Optional<WithholdReason> keeper = member.flatMap(one ->
                 step.flatMap(next -> StepAdmission.keeper(one, situation.holds(), next(run, next), situation.now())));
@@ -81,7 +81,7 @@ public class Explanations {
     private static NextStep next(Run run, StepReport step) {
         return new NextStep(
                 step.planned().apply().canBeInterrupted(),
-                step.status() != Status.PENDING,
+                step.status() != StepStatus.PENDING,
                 step.planned().expected(),
                 run.state() instanceof RunState.Active at && at.direction() == Direction.BACK);
     }

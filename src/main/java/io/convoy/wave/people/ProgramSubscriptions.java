@@ -3,7 +3,7 @@ package io.convoy.wave.people;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.subscriptions.HookSubscription;
-import io.convoy.hooks.subscriptions.HookSubscriptions;
+import io.convoy.hooks.subscriptions.SubscriptionSource;
 import io.convoy.program.model.Hook;
 import io.convoy.program.model.Program;
 import io.convoy.wave.admission.Rosters;
@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** Provides the webhook subscriptions in the program's {@code hooks} section. */
 @ApplicationScoped
-class ProgramSubscriptions implements HookSubscriptions {
+class ProgramSubscriptions implements SubscriptionSource {
 
     private final Rosters rosters;
 
@@ -24,7 +24,7 @@ class ProgramSubscriptions implements HookSubscriptions {
 
     @Override
     @Transactional
-    public List<HookSubscription> standing() {
+    public List<HookSubscription> listActive() {
         return rosters.present().program().hooks().stream()
                 .map(ProgramSubscriptions::subscription)
                 .toList();
@@ -34,7 +34,7 @@ class ProgramSubscriptions implements HookSubscriptions {
     static void check(Program program) {
         List<Problem> problems = IntStream.range(0, program.hooks().size())
                 .boxed()
-                .flatMap(place -> subscription(program.hooks().get(place)).problems("/hooks/" + place).stream())
+                .flatMap(place -> subscription(program.hooks().get(place)).findProblems("/hooks/" + place).stream())
                 .toList();
         if (!problems.isEmpty()) {
             throw Refusal.invalid("The program's hooks are not valid; nothing was changed", problems);

@@ -5,7 +5,7 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.form.AuditForm;
@@ -34,11 +34,11 @@ public class Programs {
 
     private final ProgramStore store;
     private final Rosters rosters;
-    private final Runs runs;
+    private final RunService runs;
     private final AuditLog audit;
     private final Clock clock;
 
-    Programs(ProgramStore store, Rosters rosters, Runs runs, AuditLog audit, Clock clock) {
+    Programs(ProgramStore store, Rosters rosters, RunService runs, AuditLog audit, Clock clock) {
         this.store = store;
         this.rosters = rosters;
         this.runs = runs;
@@ -111,7 +111,7 @@ public class Programs {
 
     /** Rejects a program that omits a cluster with an active run, because that run must count against the limits. */
     private void refuseToForget(Roster roster) {
-        List<ClusterName> forgotten = runs.active().stream()
+        List<ClusterName> forgotten = runs.listActive().stream()
                 .map(Run::cluster)
                 .filter(cluster -> roster.find(cluster).isEmpty())
                 .toList();

@@ -4,7 +4,7 @@ import io.convoy.base.DurationText;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.RunReport.Status;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.Step;
@@ -100,7 +100,7 @@ final class RunExplanation {
         if (request.isPresent()) {
             return awaitingOperator(at, request.get());
         }
-        boolean begun = step.filter(one -> one.status() != Status.PENDING).isPresent();
+        boolean begun = step.filter(one -> one.status() != StepStatus.PENDING).isPresent();
         if (run.state() instanceof RunState.Waiting waiting && !begun) {
             return new Explanation(
                     run.cluster(),

@@ -1,7 +1,7 @@
 package io.convoy.wave.people;
 
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
@@ -32,10 +32,10 @@ class StepSchedules {
 
     private static final double SPREAD = 1.6;
 
-    private final Runs runs;
+    private final RunService runs;
     private final PlannedCourses planned;
 
-    StepSchedules(Runs runs, PlannedCourses planned) {
+    StepSchedules(RunService runs, PlannedCourses planned) {
         this.runs = runs;
         this.planned = planned;
     }
@@ -46,7 +46,7 @@ class StepSchedules {
 
     /** Returns the schedule of each cluster, in roster order. */
     List<StepSchedule> of(Roster roster, Situation situation) {
-        Map<ClusterName, Run> latest = runs.latest();
+        Map<ClusterName, Run> latest = runs.latestByCluster();
         Map<ClusterName, StepSchedule> approved = planned.all();
         List<StepSchedule> courses = new ArrayList<>();
         for (Member member : roster.members()) {
@@ -65,7 +65,7 @@ class StepSchedules {
      * unreadable.
      */
     private Optional<StepSchedule> begun(Run run, Instant now) {
-        List<RunReport.StepReport> steps = runs.steps(run);
+        List<RunReport.StepReport> steps = runs.listSteps(run);
         if (!(run.state() instanceof RunState.Active at) || steps.isEmpty()) {
             return Optional.empty();
         }

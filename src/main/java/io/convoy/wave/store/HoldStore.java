@@ -3,7 +3,7 @@ package io.convoy.wave.store;
 import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
 import io.convoy.audit.UnreadableRowSource;
-import io.convoy.execution.engine.HoldFence;
+import io.convoy.execution.engine.AdmissionLocks;
 import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
@@ -19,9 +19,9 @@ import java.util.List;
 public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRowSource {
 
     private final InstanceNotifier notifier;
-    private final HoldFence fence;
+    private final AdmissionLocks fence;
 
-    HoldStore(InstanceNotifier notifier, HoldFence fence) {
+    HoldStore(InstanceNotifier notifier, AdmissionLocks fence) {
         this.notifier = notifier;
         this.fence = fence;
     }
@@ -40,13 +40,13 @@ public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, Unread
     }
 
     public void save(Hold hold) {
-        fence.beforeRule();
+        fence.lockRulesForWrite();
         getEntityManager().merge(new HoldRow(hold));
     }
 
     /** Removes the hold on a scope, and returns whether there was one. */
     public boolean remove(HoldScope scope) {
-        fence.beforeRule();
+        fence.lockRulesForWrite();
         notifier.notifyAdmissionDue();
         return delete("lower(scope) = ?1", scope.value()) > 0;
     }

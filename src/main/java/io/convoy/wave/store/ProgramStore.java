@@ -4,7 +4,7 @@ import io.convoy.audit.PartialReadResult;
 import io.convoy.audit.Unreadable;
 import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.HoldFence;
+import io.convoy.execution.engine.AdmissionLocks;
 import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.program.decide.WaveStanding;
 import io.convoy.program.decide.WaveState;
@@ -30,9 +30,9 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
 
     private final InstanceNotifier notifier;
     private final ProgramReading reading;
-    private final HoldFence fence;
+    private final AdmissionLocks fence;
 
-    ProgramStore(InstanceNotifier notifier, ProgramReading reading, HoldFence fence) {
+    ProgramStore(InstanceNotifier notifier, ProgramReading reading, AdmissionLocks fence) {
         this.notifier = notifier;
         this.reading = reading;
         this.fence = fence;
@@ -81,12 +81,12 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     /** Like {@link #lockProgram}, but also blocks new holds, so that no run starts under a hold that is being set. */
     public void lockToStart() {
         lock();
-        fence.beforeBeginning();
+        fence.lockRulesForRead();
     }
 
     public void save(Program program, String by, Instant now) {
         ProgramRow row = findById(ProgramRow.ONLY, LockModeType.PESSIMISTIC_WRITE);
-        fence.beforeRule();
+        fence.lockRulesForWrite();
         ProgramRow written = row == null ? new ProgramRow() : row;
         written.document = ProgramForm.json(program);
         written.version++;

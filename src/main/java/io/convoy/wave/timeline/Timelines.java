@@ -3,7 +3,7 @@ package io.convoy.wave.timeline;
 import static java.util.stream.Collectors.toMap;
 
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.program.decide.Roster;
 import io.convoy.program.times.Span;
@@ -24,10 +24,10 @@ import java.util.function.Function;
 public class Timelines {
 
     private final WaveReports reports;
-    private final Runs runs;
+    private final RunService runs;
     private final Prospects prospects;
 
-    Timelines(WaveReports reports, Runs runs, Prospects prospects) {
+    Timelines(WaveReports reports, RunService runs, Prospects prospects) {
         this.reports = reports;
         this.runs = runs;
         this.prospects = prospects;
@@ -64,7 +64,7 @@ public class Timelines {
         return QuarkusTransaction.requiringNew().call(() -> {
             Roster roster = reports.roster();
             Map<ClusterName, Instant> begins =
-                    runs.latest().values().stream().collect(toMap(Run::cluster, Run::createdAt));
+                    runs.latestByCluster().values().stream().collect(toMap(Run::cluster, Run::createdAt));
             return new TimelineDraft(roster, reports.situation(roster), begins, prospect).of(view);
         });
     }

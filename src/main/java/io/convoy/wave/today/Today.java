@@ -1,7 +1,7 @@
 package io.convoy.wave.today;
 
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 public class Today {
 
     private final WaveReports reports;
-    private final Runs runs;
+    private final RunService runs;
     private final PlanService plans;
     private final Subscribers subscribers;
     private final ForbiddenSubscribers forbidden;
 
-    Today(WaveReports reports, Runs runs, PlanService plans, Subscribers subscribers, ForbiddenSubscribers forbidden) {
+    Today(WaveReports reports, RunService runs, PlanService plans, Subscribers subscribers, ForbiddenSubscribers forbidden) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
@@ -68,15 +68,15 @@ public class Today {
                 .toList();
         Map<String, String> unreadable = forbidden.describeAll();
         List<Matter> matters = Stream.of(
-                        runs.active().stream()
-                                .flatMap(run -> ofRuns.of(run, runs.asksPerson(run), runs.findRequest(run)).stream()),
+                        runs.listActive().stream()
+                                .flatMap(run -> ofRuns.of(run, runs.isAwaitingAnswer(run), runs.findRequest(run)).stream()),
                         roster.members().stream()
                                 .filter(member -> situation.of(member).phase() == Phase.ROLLED_BACK)
-                                .flatMap(member -> runs.latest(member.cluster()).stream())
+                                .flatMap(member -> runs.findLatest(member.cluster()).stream())
                                 .flatMap(run -> ofRuns.of(run, false, Optional.empty()).stream()),
                         new PlanMatters(plans.findPlannedClusters(), followers).of(roster, situation),
                         new ProgramMatters(roster, situation, followers).of(withheld),
-                        subscribers.reports().stream()
+                        subscribers.listReports().stream()
                                 .flatMap(report ->
                                         ofSubscriber(report, Optional.ofNullable(unreadable.get(report.receiver())))
                                                 .stream()))

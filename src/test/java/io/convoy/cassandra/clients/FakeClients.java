@@ -14,7 +14,7 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepHandler;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
@@ -160,16 +160,16 @@ final class FakeClients implements ClientSampler {
     }
 
     <S extends Step, M extends Record> Outcome poll(StepHandler<S, M> handler, S step, long afterSeconds) {
-        JsonMemory known = new JsonMemory(memory);
+        JsonStepMemory known = new JsonStepMemory(memory);
         Outcome outcome = handler.advance(
-                step, after(afterSeconds), known.as(handler.memoryType()).orElseThrow());
-        memory = outcome instanceof Outcome.Done ? Optional.empty() : known.after();
+                step, after(afterSeconds), known.deserialize(handler.memoryType()).orElseThrow());
+        memory = outcome instanceof Outcome.Done ? Optional.empty() : known.currentJson();
         return outcome;
     }
 
     void waive(Outcome outcome) {
         StepObjections.listIn(outcome)
-                .forEach(objection -> Waiver.keep(notes, new Waiver(objection, "test", "ann", now)));
+                .forEach(objection -> Waiver.save(notes, new Waiver(objection, "test", "ann", now)));
     }
 
     static List<String> objectionNames(Outcome outcome) {

@@ -10,7 +10,7 @@ import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.DeliverHints;
@@ -119,7 +119,7 @@ final class CassandraWorld implements ModelWorld {
     }
 
     @Override
-    public Outcome advance(Step step, StepContext context, JsonMemory memory) {
+    public Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
         if (step instanceof VerifyDatacenter comparison) {
             return ring.compare(comparison, context);
         } else if (step instanceof RepairKeyspace repair) {
@@ -168,7 +168,7 @@ final class CassandraWorld implements ModelWorld {
                     .flatMap(name -> ring.listNodes(name).stream())
                     .anyMatch(node -> !node.isDeleted);
             PlanQueries.listNewDatacenters(plan).forEach(ring::deleteData);
-            BegunDeletion.keep(context.notes(), context.step(), context.now());
+            BegunDeletion.save(context.notes(), context.step(), context.now());
             return begins ? Outcome.waiting("deleting", Duration.ZERO) : Outcome.done();
         } else {
             throw new AssertionError("The model does not know " + step.tag());

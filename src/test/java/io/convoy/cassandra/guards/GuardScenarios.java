@@ -110,7 +110,7 @@ public final class GuardScenarios {
         assertThat(listNames(poll(withdrawal, GuardScenarios::hasStopped))).containsExactly("keyspace:tallies@dc_old");
         assertThat(readReplication("tallies")).isEqualTo(BOTH);
 
-        Waiver.keep(
+        Waiver.save(
                 driver.notes(),
                 new Waiver(StepObjection.waivable("table", "tallies.t", ""), "estimates", "test", Instant.now()));
         poll(withdrawal, Outcome.Done.class::isInstance);
@@ -134,7 +134,7 @@ public final class GuardScenarios {
                     driver.notes());
 
             Outcome outcome = new DeletionGuards(List.of(guards))
-                    .check(position.underWay().get(0), position, context)
+                    .check(position.currentSteps().get(0), position, context)
                     .orElseThrow();
 
             assertThat(listNames(outcome)).contains("keyspace:sudden@dc_old");
@@ -260,7 +260,7 @@ public final class GuardScenarios {
     }
 
     private Outcome poll(Position position, Predicate<Outcome> until) {
-        List<Step> steps = position.underWay();
+        List<Step> steps = position.currentSteps();
         return driver.until(
                 clock.drive(StepDriver.guarded(alter, position, guards)),
                 (SetReplication) steps.get(steps.size() - 1),

@@ -50,7 +50,7 @@ import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.store.JsonNotes;
-import io.convoy.hooks.freeze.NodeGuard;
+import io.convoy.hooks.freeze.NodeGuardrails;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.cassandraclients.ClientRoute;
 import io.convoy.lab.cassandraclients.LabAccounts;
@@ -59,7 +59,7 @@ import io.convoy.lab.cassandraclients.TestJmx;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
-import io.convoy.nodestatus.Lifecycle;
+import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
 import io.convoy.plan.model.CassandraStep.CheckOwnership;
@@ -433,7 +433,7 @@ class DatacenterMoveIT {
         rig.until(
                 handler,
                 rebuild("bulk"),
-                outcome -> streams(outcome, victim.address()) && lifecycle(victim.address()) == Lifecycle.REBUILDING);
+                outcome -> streams(outcome, victim.address()) && lifecycle(victim.address()) == NodeLifecycle.REBUILDING);
         victim.kill();
 
         Outcome waits =
@@ -595,15 +595,15 @@ class DatacenterMoveIT {
     @Order(9)
     void guardrailsKeepTablesOnEveryNodeAndAreGivenBack() {
         CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.links());
-        List<NodeGuard> before = guard.look(rig.cluster());
+        List<NodeGuardrails> before = guard.look(rig.cluster());
 
-        assertThat(guard.enforce(rig.cluster())).hasSize(6).allMatch(NodeGuard::enforced);
+        assertThat(guard.enforce(rig.cluster())).hasSize(6).allMatch(NodeGuardrails::enforced);
         assertThat(asApplication("DROP TABLE stale.t")).contains("not allowed");
         assertThat(asApplication("TRUNCATE stale.t")).contains("not allowed");
-        List<NodeGuard.Setting> originals =
+        List<NodeGuardrails.GuardrailSetting> originals =
                 before.stream().flatMap(node -> node.settings().stream()).toList();
 
-        assertThat(guard.restore(rig.cluster(), originals)).noneMatch(NodeGuard::enforced);
+        assertThat(guard.restore(rig.cluster(), originals)).noneMatch(NodeGuardrails::enforced);
         assertThat(guard.look(rig.cluster())).isEqualTo(before);
     }
 
@@ -644,7 +644,7 @@ class DatacenterMoveIT {
     private static void rebuildBehindTheFreeze(String keyspace, String statement) {
         throttle(1);
         CassandraSchemaGuard guard = new CassandraSchemaGuard(rig.links());
-        List<NodeGuard.Setting> originals = guard.look(rig.cluster()).stream()
+        List<NodeGuardrails.GuardrailSetting> originals = guard.look(rig.cluster()).stream()
                 .flatMap(node -> node.settings().stream())
                 .toList();
         guard.enforce(rig.cluster());
@@ -768,7 +768,7 @@ class DatacenterMoveIT {
         return outcome instanceof Outcome.Waiting waiting ? waiting.progress() : Progress.unmeasured("" + outcome);
     }
 
-    private static Lifecycle lifecycle(String address) {
+    private static NodeLifecycle lifecycle(String address) {
         return new CassandraStatusProbe(rig.links())
                 .probe(rig.cluster()).stream()
                         .filter(node -> node.address().equals(address))

@@ -60,7 +60,7 @@ class CheckConsistencyHandlerTest {
     void aWaiverCoversOneKeyspaceAndAppearsInTheMeasurement() {
         StepObjection locks = StepObjections.listIn(judge(ONE_BY_ONE, habits("Prepare/locks")))
                 .get(0);
-        Waiver.keep(context.notes(), new Waiver(locks, "a schema lock", "ann", Instant.EPOCH));
+        Waiver.save(context.notes(), new Waiver(locks, "a schema lock", "ann", Instant.EPOCH));
 
         assertThat(judge(ONE_BY_ONE, habits("Prepare/locks"))).isInstanceOf(Outcome.Done.class);
         assertThat(context.notes().listMeasurements().get(0).rows()).containsExactly(List.of("locks", "12", "waived"));

@@ -3,7 +3,7 @@ package io.convoy.cassandra.rebuild;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.OldDatabase;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -40,10 +40,10 @@ class OldMemoryTest {
 
             assertThat(memories.next()).isTrue();
             assertThat(memories.getString("step")).isEqualTo("rebuild");
-            assertThat(new JsonMemory(Optional.of(memories.getString("memory")))
-                            .as(RebuildMemory.class)
+            assertThat(new JsonStepMemory(Optional.of(memories.getString("memory")))
+                            .deserialize(RebuildMemory.class)
                             .orElseThrow()
-                            .known())
+                            .get())
                     .hasValue(new RebuildMemory(
                             List.of(new RebuildMemory.Streamed(
                                     "10.0.0.7", "host-7", "orders", "10.0.0.1", "ring-1", "ff01")),

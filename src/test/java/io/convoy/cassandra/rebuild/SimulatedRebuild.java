@@ -10,7 +10,7 @@ import io.convoy.cassandra.streams.SimulatedStreams;
 import io.convoy.cassandra.streams.StreamedRanges;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.HashMap;
@@ -84,9 +84,9 @@ final class SimulatedRebuild {
     Look look(Set<String> done) {
         long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         Instant now = BEGIN.plusSeconds((long) streams.now());
-        JsonMemory json = new JsonMemory(memory);
-        StepMemory<RebuildMemory> known = json.as(RebuildMemory.class).orElseThrow();
-        RebuildState state = new RebuildState(copies, known.known().orElse(RebuildMemory.NOTHING), hostIds);
+        JsonStepMemory json = new JsonStepMemory(memory);
+        StepMemory<RebuildMemory> known = json.deserialize(RebuildMemory.class).orElseThrow();
+        RebuildState state = new RebuildState(copies, known.get().orElse(RebuildMemory.NOTHING), hostIds);
         RebuildPlan plan = RebuildPlan.of(copies, state.ledger(), sides.sources());
         CallSchedule schedule = new CallSchedule(
                 plan,
@@ -101,8 +101,8 @@ final class SimulatedRebuild {
         RebuildPlan left = done.isEmpty() ? plan : RebuildPlan.of(copies, state.ledger(), sides.sources());
         RebuildSnapshot scene = new RebuildSnapshot(sides, copies, sides.targets(), hostIds, Optional.empty());
         Progress progress = new RebuildProgress(left, scene, reports, Map.of()).progress();
-        known.keep(state.memory());
-        memory = json.after();
+        known.set(state.memory());
+        memory = json.currentJson();
         double millis = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before) / 1e6;
         return new Look(millis, memory.orElse("").length() + progress.toString().length());
     }

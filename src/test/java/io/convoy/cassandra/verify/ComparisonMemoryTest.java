@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.cassandra.rows.Stretch;
 import io.convoy.cassandra.rows.TestProgress;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.Remembered;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class ComparisonMemoryTest {
         String old =
                 "{\"trees\":{\"running\":{},\"results\":{},\"tries\":{}},\"slices\":{},\"seen\":\"2026-11-20T12:00:00Z\"}";
 
-        assertThat(new JsonMemory(Optional.of(old)).as(ComparisonMemory.class)).isEmpty();
+        assertThat(new JsonStepMemory(Optional.of(old)).deserialize(ComparisonMemory.class)).isEmpty();
     }
 
     @Test

@@ -16,7 +16,7 @@ class ForeignRepairsTest {
         Difference later =
                 ForeignRepairs.among(Map.of("10.0.0.2", List.of("payments"))).get(0);
 
-        assertThat(Difference.words(List.of(first)))
+        assertThat(Difference.describeDrift(List.of(first)))
                 .contains("a repair that Convoy did not start is running, expected none during the rebuild")
                 .contains("orders by 10.0.0.1")
                 .doesNotContain("10.0.0.2");

@@ -6,7 +6,7 @@ import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.ring.NodePulse;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.nodestatus.Lifecycle;
+import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ class NodeDiagnosisTest {
     void anIdleNodeIsFullyAvailable() {
         ObservedNode node = observe(pulse("NORMAL", "v1", List.of()), true);
 
-        assertThat(node.lifecycle()).isEqualTo(Lifecycle.RUNNING);
+        assertThat(node.lifecycle()).isEqualTo(NodeLifecycle.RUNNING);
         assertThat(node.fullyAvailable()).isTrue();
         assertThat(node.reason()).isEmpty();
     }
@@ -33,7 +33,7 @@ class NodeDiagnosisTest {
     void aNodeThatRebuildsSaysHowFarItIs() {
         ObservedNode node = observe(pulse("NORMAL", "v1", List.of(stream(false, 25, 100))), true);
 
-        assertThat(node.lifecycle()).isEqualTo(Lifecycle.REBUILDING);
+        assertThat(node.lifecycle()).isEqualTo(NodeLifecycle.REBUILDING);
         assertThat(node.fullyAvailable()).isFalse();
         assertThat(node.operation()).hasValueSatisfying(operation -> {
             assertThat(operation.kind()).isEqualTo("rebuild");
@@ -45,7 +45,7 @@ class NodeDiagnosisTest {
     void aNodeThatServesAStreamRunsButIsNotFullyAvailable() {
         ObservedNode node = observe(pulse("NORMAL", "v1", List.of(stream(true, 25, 100))), true);
 
-        assertThat(node.lifecycle()).isEqualTo(Lifecycle.RUNNING);
+        assertThat(node.lifecycle()).isEqualTo(NodeLifecycle.RUNNING);
         assertThat(node.fullyAvailable()).isFalse();
         assertThat(node.reason()).contains("rebuild").contains("10.0.0.9");
     }
@@ -61,16 +61,16 @@ class NodeDiagnosisTest {
     @Test
     void aFrozenNodeIsUnreachableAndADeadOneStopped() {
         assertThat(observe(NodePulse.silent("no answer within PT5S"), true).lifecycle())
-                .isEqualTo(Lifecycle.UNREACHABLE);
+                .isEqualTo(NodeLifecycle.UNREACHABLE);
         assertThat(observe(NodePulse.silent("Connection refused"), false).lifecycle())
-                .isEqualTo(Lifecycle.STOPPED);
+                .isEqualTo(NodeLifecycle.STOPPED);
     }
 
     @Test
     void modesThatEndInFailureAreFailures() {
         assertThat(observe(pulse("DECOMMISSION_FAILED", "v1", List.of()), true).lifecycle())
-                .isEqualTo(Lifecycle.FAILED);
-        assertThat(observe(pulse("LEAVING", "v1", List.of()), true).lifecycle()).isEqualTo(Lifecycle.LEAVING);
+                .isEqualTo(NodeLifecycle.FAILED);
+        assertThat(observe(pulse("LEAVING", "v1", List.of()), true).lifecycle()).isEqualTo(NodeLifecycle.LEAVING);
     }
 
     @Test

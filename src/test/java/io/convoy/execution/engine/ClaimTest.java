@@ -57,121 +57,121 @@ class ClaimTest {
 
     @Test
     void theHandlerIsCalledWhereNothingSpeaksAgainstIt() {
-        Claim claim = decide(new RunState.Pending(), NOTHING, fresh(GATE));
+        ClaimDecision claim = decide(new RunState.Pending(), NOTHING, fresh(GATE));
 
-        assertThat(claim).isInstanceOfSatisfying(Claim.Call.class, call -> {
-            assertThat(call.prospect().beginsTheRun()).isTrue();
-            assertThat(call.prospect().attempt(7, NOON))
+        assertThat(claim).isInstanceOfSatisfying(ClaimDecision.CallHandler.class, call -> {
+            assertThat(call.context().isFirstAttemptOfRun()).isTrue();
+            assertThat(call.context().currentOrNextAttempt(7, NOON))
                     .isEqualTo(Attempt.begin(PLAN.steps().get(GATE).id(), Direction.FORWARD, 1, 7, NOON));
         });
     }
 
     @Test
     void anAttemptThatIsUnderWayIsGoneOnWith() {
-        Prospect seen = prospect(GATE, Direction.FORWARD, true, List.of(), Optional.empty());
+        ClaimContext seen = prospect(GATE, Direction.FORWARD, true, List.of(), Optional.empty());
 
-        assertThat(seen.beginsTheRun()).isFalse();
-        assertThat(seen.attempt(7, NOON.plusSeconds(9)))
-                .isEqualTo(seen.earlier().get(0).calledAt(7));
+        assertThat(seen.isFirstAttemptOfRun()).isFalse();
+        assertThat(seen.currentOrNextAttempt(7, NOON.plusSeconds(9)))
+                .isEqualTo(seen.previousAttempts().get(0).withEpoch(7));
     }
 
     @Test
     void aHoldKeepsTheRunWhereItIsAndIsAskedAboutAgainSoon() {
-        Prospect held = prospect(GATE, Direction.FORWARD, false, List.of(), HELD);
+        ClaimContext held = prospect(GATE, Direction.FORWARD, false, List.of(), HELD);
 
         assertThat(decide(new RunState.Running(GATE), NOTHING, held))
-                .isEqualTo(new Claim.Withhold(
+                .isEqualTo(new ClaimDecision.Withhold(
                         new RunState.Waiting(GATE, Direction.FORWARD, NOON.plusSeconds(1), "Held by ben")));
     }
 
     @Test
     void somebodysWordIsObeyedUnderAHoldToo() {
-        Prospect held = prospect(GATE, Direction.FORWARD, false, CHANGES, HELD);
+        ClaimContext held = prospect(GATE, Direction.FORWARD, false, CHANGES, HELD);
 
         assertThat(decide(new RunState.Running(GATE), PAUSE, held))
-                .isEqualTo(new Claim.Move(new RunState.Paused(GATE, Direction.FORWARD, "Paused by ann"), ANN));
+                .isEqualTo(new ClaimDecision.ChangeState(new RunState.Paused(GATE, Direction.FORWARD, "Paused by ann"), ANN));
         assertThat(decide(new RunState.Running(GATE), ROLL_BACK, held))
-                .isEqualTo(new Claim.Move(new RunState.RollingBack(GATE), ANN));
+                .isEqualTo(new ClaimDecision.ChangeState(new RunState.RollingBack(GATE), ANN));
     }
 
     @Test
     void behindThePointOfNoReturnARollbackIsRefusedAndTheRunGoesOn() {
         assertThat(decide(new RunState.Running(NO_RETURN), ROLL_BACK, fresh(NO_RETURN)))
-                .isInstanceOf(Claim.Move.class);
+                .isInstanceOf(ClaimDecision.ChangeState.class);
         assertThat(decide(new RunState.Running(LAST), ROLL_BACK, fresh(LAST)))
-                .isEqualTo(new Claim.Refuse(ANN, "The point of no return has been passed"));
+                .isEqualTo(new ClaimDecision.RejectRequest(ANN, "The point of no return has been passed"));
     }
 
     @Test
     void somebodyElsesChangesAreToldBeforeTheNextStepAndNotInTheMidstOfOne() {
-        Prospect before = prospect(DECOMMISSION, Direction.FORWARD, false, CHANGES, HELD);
-        Prospect within = prospect(DECOMMISSION, Direction.FORWARD, true, CHANGES, Optional.empty());
+        ClaimContext before = prospect(DECOMMISSION, Direction.FORWARD, false, CHANGES, HELD);
+        ClaimContext within = prospect(DECOMMISSION, Direction.FORWARD, true, CHANGES, Optional.empty());
 
         assertThat(decide(new RunState.Running(DECOMMISSION), NOTHING, before))
-                .isInstanceOfSatisfying(Claim.Tell.class, told -> {
-                    assertThat(told.changes()).isEqualTo(CHANGES);
-                    assertThat(told.next()).isInstanceOf(RunState.NeedsAttention.class);
-                    assertThat(told.next().reason()).contains("keyspace ads is there");
+                .isInstanceOfSatisfying(ClaimDecision.ReportDrift.class, told -> {
+                    assertThat(told.drift()).isEqualTo(CHANGES);
+                    assertThat(told.nextState()).isInstanceOf(RunState.NeedsAttention.class);
+                    assertThat(told.nextState().reason()).contains("keyspace ads is there");
                 });
-        assertThat(decide(new RunState.Running(DECOMMISSION), NOTHING, within)).isInstanceOf(Claim.Call.class);
+        assertThat(decide(new RunState.Running(DECOMMISSION), NOTHING, within)).isInstanceOf(ClaimDecision.CallHandler.class);
     }
 
     @Test
     void onTheWayBackAStepWithNothingToTakeBackIsPassedOver() {
         RunState back = new RunState.RollingBack(DECOMMISSION);
-        Prospect cannotBeUndone = prospect(DECOMMISSION, Direction.BACK, false, List.of(), Optional.empty());
-        Prospect neverBegun = leftNoTraces(prospect(GATE, Direction.BACK, false, List.of(), Optional.empty()));
-        Prospect begun = prospect(GATE, Direction.BACK, false, List.of(), Optional.empty());
+        ClaimContext cannotBeUndone = prospect(DECOMMISSION, Direction.BACK, false, List.of(), Optional.empty());
+        ClaimContext neverBegun = leftNoTraces(prospect(GATE, Direction.BACK, false, List.of(), Optional.empty()));
+        ClaimContext begun = prospect(GATE, Direction.BACK, false, List.of(), Optional.empty());
 
         assertThat(decide(back, NOTHING, cannotBeUndone))
-                .isEqualTo(new Claim.Move(new RunState.RollingBack(GATE), Actor.CONVOY));
+                .isEqualTo(new ClaimDecision.ChangeState(new RunState.RollingBack(GATE), Actor.CONVOY));
         assertThat(decide(new RunState.RollingBack(GATE), NOTHING, neverBegun))
-                .isEqualTo(new Claim.Move(new RunState.RolledBack(), Actor.CONVOY));
-        assertThat(decide(new RunState.RollingBack(GATE), NOTHING, begun)).isInstanceOf(Claim.Call.class);
+                .isEqualTo(new ClaimDecision.ChangeState(new RunState.RolledBack(), Actor.CONVOY));
+        assertThat(decide(new RunState.RollingBack(GATE), NOTHING, begun)).isInstanceOf(ClaimDecision.CallHandler.class);
     }
 
     @Test
     void aRunWhosePlanCannotBeReadStandsStillButCanBePaused() {
         assertThat(decide(new RunState.Running(GATE), NOTHING, Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Claim.Withhold.class,
-                        held -> assertThat(held.next().reason()).contains("cannot be read any more"));
-        assertThat(decide(new RunState.Running(GATE), PAUSE, Optional.empty())).isInstanceOf(Claim.Move.class);
+                        ClaimDecision.Withhold.class,
+                        held -> assertThat(held.nextState().reason()).contains("cannot be read any more"));
+        assertThat(decide(new RunState.Running(GATE), PAUSE, Optional.empty())).isInstanceOf(ClaimDecision.ChangeState.class);
         assertThat(decide(new RunState.Running(GATE), ROLL_BACK, Optional.empty()))
-                .isInstanceOf(Claim.Refuse.class);
+                .isInstanceOf(ClaimDecision.RejectRequest.class);
     }
 
     @Test
     void aRunThatNobodyDrivesRests() {
         RunState paused = new RunState.Paused(GATE, Direction.FORWARD, "Paused by ann");
 
-        assertThat(decide(paused, NOTHING, Optional.empty())).isEqualTo(new Claim.Rest());
-        assertThat(decide(new RunState.Succeeded(), PAUSE, Optional.empty())).isEqualTo(new Claim.Rest());
+        assertThat(decide(paused, NOTHING, Optional.empty())).isEqualTo(new ClaimDecision.Suspend());
+        assertThat(decide(new RunState.Succeeded(), PAUSE, Optional.empty())).isEqualTo(new ClaimDecision.Suspend());
     }
 
-    private static Claim decide(RunState state, Optional<RunRequest> request, Prospect prospect) {
+    private static ClaimDecision decide(RunState state, Optional<RunRequest> request, ClaimContext prospect) {
         return decide(state, request, Optional.of(prospect));
     }
 
-    private static Claim decide(RunState state, Optional<RunRequest> request, Optional<Prospect> prospect) {
+    private static ClaimDecision decide(RunState state, Optional<RunRequest> request, Optional<ClaimContext> prospect) {
         Run run = new Run(RunId.random(), ORDERS, "pilot", 1, Digest.of("plan"), state, 7, NOON, NOON, ANN);
-        return Claim.decide(run, request, prospect, NOON);
+        return ClaimDecision.decide(run, request, prospect, NOON);
     }
 
-    private static Prospect fresh(int step) {
+    private static ClaimContext fresh(int step) {
         return prospect(step, Direction.FORWARD, false, List.of(), Optional.empty());
     }
 
-    private static Prospect prospect(
+    private static ClaimContext prospect(
             int step, Direction direction, boolean begun, List<Difference> changes, Optional<String> withheld) {
         PlannedStep planned = PLAN.steps().get(step);
         List<Attempt> earlier = begun ? List.of(Attempt.begin(planned.id(), direction, 1, 3, NOON)) : List.of();
         UpcomingStep ahead = new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1));
-        return new Prospect(PLAN, ahead, earlier, direction == Direction.BACK, changes, withheld);
+        return new ClaimContext(PLAN, ahead, earlier, direction == Direction.BACK, changes, withheld);
     }
 
-    private static Prospect leftNoTraces(Prospect seen) {
-        return new Prospect(seen.plan(), seen.ahead(), seen.earlier(), false, seen.changes(), seen.withheld());
+    private static ClaimContext leftNoTraces(ClaimContext seen) {
+        return new ClaimContext(seen.plan(), seen.upcomingStep(), seen.previousAttempts(), false, seen.unreportedDrift(), seen.withholdReason());
     }
 
     private static PlannedStep planned(String id, Step apply, Undo undo) {

@@ -64,7 +64,7 @@ class LeftoversTest {
 
     private static List<String> list(int step, Direction direction, String lastBegun) {
         List<Attempt> attempts = List.of(Attempt.begin(new StepId(lastBegun), direction, 1, 1, Instant.EPOCH));
-        return Leftovers.list(new Position(PLAN, step, direction), attempts, List.of()).stream()
+        return LeftoverFinder.listLeftovers(new Position(PLAN, step, direction), attempts, List.of()).stream()
                 .map(left -> left.kind() + " " + left.step())
                 .toList();
     }

@@ -63,7 +63,7 @@ class LongStepTest {
             state = settle(Outcome.retry("the same disk is full"));
         }
 
-        assertThat(failures - before).isEqualTo(FIVE.attempts());
+        assertThat(failures - before).isEqualTo(FIVE.maxAttempts());
         assertThat(state).isInstanceOf(RunState.NeedsAttention.class);
     }
 
@@ -82,7 +82,7 @@ class LongStepTest {
 
     private static Outcome outcome(int chance, Progress progress) {
         return switch (chance) {
-            case 0 -> new Outcome.LookFailed("no node answers");
+            case 0 -> new Outcome.PollFailed("no node answers");
             case 1 -> Outcome.retry("a stream broke");
             default -> new Outcome.Waiting(progress, SOON);
         };

@@ -14,12 +14,12 @@ class LongWaitTest {
     @Test
     void anHourOfWaitingTakesALineAfterTenSecondsAndFewMore() {
         List<Long> told = new ArrayList<>();
-        LongWait wait = LongWait.since(BEGIN);
+        WaitLogBackoff wait = WaitLogBackoff.startingAt(BEGIN);
 
         for (Instant now = BEGIN; now.isBefore(BEGIN.plusSeconds(3600)); now = now.plusSeconds(1)) {
-            if (wait.isToBeTold(now)) {
-                told.add(wait.lasted(now).toSeconds());
-                wait = wait.told(now);
+            if (wait.isLogDue(now)) {
+                told.add(wait.elapsed(now).toSeconds());
+                wait = wait.afterLogging(now);
             }
         }
 

@@ -17,8 +17,8 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.run.StaleEpoch;
-import io.convoy.execution.run.UntilAPersonHelps;
+import io.convoy.execution.run.StaleEpochException;
+import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
@@ -119,7 +119,7 @@ class RunnerTest {
         rig.drive();
 
         assertThat(rig.scripts.calls())
-                .hasSize(rig.guards.retryPolicy().attempts())
+                .hasSize(rig.guards.retryPolicy().maxAttempts())
                 .containsOnly("first");
         assertThat(rig.state())
                 .isInstanceOfSatisfying(RunState.NeedsAttention.class, stands -> assertThat(stands.reason())
@@ -173,7 +173,7 @@ class RunnerTest {
                 .containsExactly(done());
     }
 
-    private static final class NobodyIsLetIn extends RuntimeException implements UntilAPersonHelps {
+    private static final class NobodyIsLetIn extends RuntimeException implements RequiresOperatorAction {
 
         NobodyIsLetIn() {
             super("access.credentials (env:ORDERS) is refused");
@@ -212,7 +212,7 @@ class RunnerTest {
         RunState before = rig.state();
 
         assertThatThrownBy(() -> rig.ledger.settle(asleep, Outcome.giveUp("late"), rig.clock.instant()))
-                .isInstanceOf(StaleEpoch.class);
+                .isInstanceOf(StaleEpochException.class);
 
         assertThat(rig.state()).isEqualTo(before);
         assertThat(rig.attempts("first", Direction.FORWARD))
@@ -249,7 +249,7 @@ class RunnerTest {
     @Test
     void anUndoIsNotAnsweredByWhatWasSaidOnTheWayThere() {
         rig.scripts.script("second", waits());
-        rig.ask(runs -> runs.confirm(rig.run, new StepId("first"), "yes, go", ANN));
+        rig.ask(runs -> runs.confirmStep(rig.run, new StepId("first"), "yes, go", ANN));
         rig.advance();
         assertThat(rig.scripts.lastContext().confirmation()).hasValue("yes, go (ann)");
         rig.advance();
@@ -261,7 +261,7 @@ class RunnerTest {
 
         assertThat(rig.scripts.calls()).endsWith("undo first");
         assertThat(rig.scripts.lastContext().confirmation()).isEmpty();
-        rig.ask(runs -> runs.confirm(rig.run, new StepId("first"), "yes, back", ANN));
+        rig.ask(runs -> runs.confirmStep(rig.run, new StepId("first"), "yes, back", ANN));
         rig.advance();
         assertThat(rig.scripts.lastContext().confirmation()).hasValue("yes, back (ann)");
     }
@@ -271,7 +271,7 @@ class RunnerTest {
         rig.ask(runs -> runs.rollBack(rig.run, ANN));
         rig.advance();
 
-        assertThatThrownBy(() -> rig.ask(runs -> runs.confirm(rig.run, new StepId("last"), "yes", ANN)))
+        assertThatThrownBy(() -> rig.ask(runs -> runs.confirmStep(rig.run, new StepId("last"), "yes", ANN)))
                 .isInstanceOf(Refusal.class);
     }
 

@@ -58,10 +58,10 @@ public final class ScriptedHandlers {
         return contexts.get(contexts.size() - 1);
     }
 
-    public StepHandlers handlers() {
+    public StepHandlerRegistry handlers() {
         List<StepHandler<?, ?>> all = new ArrayList<>();
         variants(Step.class).forEach(type -> all.add(new Scripted<>(type)));
-        return StepHandlers.of(all);
+        return StepHandlerRegistry.of(all);
     }
 
     @SuppressWarnings("unchecked") // Each type is a permitted subclass of Step or of one of its sealed subtypes.
@@ -94,8 +94,8 @@ public final class ScriptedHandlers {
             String question = step instanceof Gate gate ? gate.question() : step.tag();
             calls.add(question);
             contexts.add(context);
-            lastKnown = memory.known();
-            Optional.ofNullable(toRemember.remove(question)).map(Note::new).ifPresent(memory::keep);
+            lastKnown = memory.get();
+            Optional.ofNullable(toRemember.remove(question)).map(Note::new).ifPresent(memory::set);
             RuntimeException failure = failures.remove(question);
             if (failure != null) {
                 throw failure;

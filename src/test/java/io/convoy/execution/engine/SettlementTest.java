@@ -14,7 +14,7 @@ import io.convoy.execution.run.RetryPolicy;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
@@ -68,7 +68,7 @@ class SettlementTest {
         Attempt failed =
                 settle(0, Outcome.retry("source lost"), NOON.plusSeconds(50)).attempt();
         Attempt second = Attempt.begin(failed.step(), Direction.FORWARD, 2, 7, NOON.plusSeconds(55))
-                .after(List.of(failed));
+                .inheritFailureCounters(List.of(failed));
 
         Settlement settlement = Settlement.of(
                 work(second, Optional.empty()),
@@ -138,7 +138,7 @@ class SettlementTest {
     /** As the runner begins it. */
     static Attempt next(Attempt failed) {
         return Attempt.begin(failed.step(), failed.direction(), failed.number() + 1, 7, NOON)
-                .after(List.of(failed));
+                .inheritFailureCounters(List.of(failed));
     }
 
     private static Settlement settle(int step, Outcome outcome, Instant now) {
@@ -173,7 +173,7 @@ class SettlementTest {
                 plan.steps().get(step),
                 Direction.FORWARD,
                 open,
-                new JsonMemory(memory),
+                new JsonStepMemory(memory),
                 JsonNotes.empty(),
                 Optional.empty(),
                 Optional.empty());

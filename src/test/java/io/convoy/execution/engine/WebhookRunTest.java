@@ -25,7 +25,7 @@ import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.ConfirmationStore;
-import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
@@ -81,7 +81,7 @@ class WebhookRunTest {
     NoteStore notes;
 
     @Inject
-    RunGuards guards;
+    RunPolicies guards;
 
     @Inject
     InventoryStore inventory;
@@ -90,7 +90,7 @@ class WebhookRunTest {
     InventoryImporter imports;
 
     @Inject
-    StepHandlers handlers;
+    StepHandlerRegistry handlers;
 
     @Inject
     FakeSubscriptions subscriptions;
@@ -105,7 +105,7 @@ class WebhookRunTest {
     private final Deque<Answer> answers = new ArrayDeque<>();
     private final Automation automation = new Automation(message -> next());
     private boolean diesBeforeSettling;
-    private Runs runs;
+    private RunService runs;
     private Runner runner;
     private RunId run;
 
@@ -117,7 +117,7 @@ class WebhookRunTest {
     void startARun() throws IOException {
         ClusterName cluster = imported();
         Path url = Files.writeString(secrets.resolve("url"), automation.url() + "/cutover?token=hunter2");
-        FrozenPlans plans = ignored -> plan(cluster, new SecretReference("file:" + url));
+        RunPlanSource plans = ignored -> plan(cluster, new SecretReference("file:" + url));
         RunLedger ledger = new MortalLedger(plans);
         runner = new Runner(
                 ledger,
@@ -127,7 +127,7 @@ class WebhookRunTest {
                 new RunWatchers(List.of()),
                 inventory,
                 clock);
-        runs = new Runs(store, confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
+        runs = new RunService(store, confirmations, plans, new RunCommands(store, triggers, guards, clock), clock);
         run = QuarkusTransaction.requiringNew()
                 .call(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();
@@ -140,7 +140,7 @@ class WebhookRunTest {
         automation.close();
         QuarkusTransaction.requiringNew().run(() -> store.findRun(run)
                 .filter(left -> !left.state().isFinal())
-                .ifPresent(left -> store.write(left, new RunState.RolledBack(), clock.instant())));
+                .ifPresent(left -> store.writeState(left, new RunState.RolledBack(), clock.instant())));
     }
 
     @Test
@@ -150,16 +150,16 @@ class WebhookRunTest {
                 200, "{\"answer\": \"not-yet\", \"retryAfter\": \"PT5M\", \"reason\": \"team-b is moving\"}"));
         answers.add(new Answer(503, "", List.of("Retry-After", "60")));
 
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
         assertThat(state().reason()).endsWith("says not yet (202)");
         Instant before = clock.instant();
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
         assertThat(state().reason()).endsWith("says not yet (200)");
         assertThat(triggers.next.orElseThrow())
                 .isBetween(before.plus(Duration.ofMinutes(5)), clock.instant().plus(Duration.ofMinutes(5)));
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
         assertThat(state()).isInstanceOf(RunState.Waiting.class);
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.Succeeded.class);
         assertThat(ids()).hasSize(4).containsOnly(run + "/cutover/forward");
@@ -176,11 +176,11 @@ class WebhookRunTest {
     void aHookThatFailsIsAskedAgainByTheStepsOwnRetries() {
         answers.add(Answer.of(500, "stack trace"));
 
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
         assertThat(state().reason())
                 .contains("it answered 500; next try in 5 s")
                 .doesNotContain("stack trace");
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.Succeeded.class);
         assertThat(ids()).hasSize(2).containsOnly(run + "/cutover/forward");
@@ -191,7 +191,7 @@ class WebhookRunTest {
     void aRefusalNeedsAPersonAndOnlyAdministratorsReadWhatTheHookSaid() throws Exception {
         answers.add(Answer.of(403, "{\"reason\": \"team-b is on leave\"}"));
 
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.NeedsAttention.class);
         assertThat(state().reason())
@@ -216,10 +216,10 @@ class WebhookRunTest {
     @Test
     void aHookWhoseAskerDiedIsAskedAgainUnderTheSameId() {
         diesBeforeSettling = true;
-        assertThatThrownBy(() -> runner.advance(new FiredTrigger(run, "test"))).isInstanceOf(ProcessDied.class);
+        assertThatThrownBy(() -> runner.poll(new FiredTrigger(run, "test"))).isInstanceOf(ProcessDied.class);
         assertThat(state()).as("nobody knows of the answer").isEqualTo(new RunState.Running(0));
 
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.Succeeded.class);
         assertThat(ids()).hasSize(2).containsOnly(run + "/cutover/forward");
@@ -230,11 +230,11 @@ class WebhookRunTest {
     @Test
     void theWayBackAsksAnotherQuestion() {
         answers.add(Answer.of(202));
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         QuarkusTransaction.requiringNew().run(() -> runs.rollBack(run, ANN));
-        runner.advance(new FiredTrigger(run, "test"));
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         assertThat(state()).isInstanceOf(RunState.RolledBack.class);
         assertThat(ids()).containsExactly(run + "/cutover/forward", run + "/cutover/back");
@@ -250,9 +250,9 @@ class WebhookRunTest {
                 .body("items.find { it.receiver == '" + told + "' }.position", notNullValue()));
         answers.add(Answer.of(403));
 
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
         QuarkusTransaction.requiringNew().run(() -> runs.retry(run, ANN));
-        runner.advance(new FiredTrigger(run, "test"));
+        runner.poll(new FiredTrigger(run, "test"));
 
         List<String> all = List.of("run.started", "run.needs-attention", "step.done", "run.succeeded");
         await().atMost(Duration.ofMinutes(1))
@@ -288,7 +288,7 @@ class WebhookRunTest {
     }
 
     private List<Attempt> attempts() {
-        return QuarkusTransaction.requiringNew().call(() -> store.attempts(run));
+        return QuarkusTransaction.requiringNew().call(() -> store.listAttempts(run));
     }
 
     private ClusterName imported() {
@@ -316,7 +316,7 @@ class WebhookRunTest {
     /** What the container's proxy does for the real one; and it can die once, between the call and its settlement. */
     private final class MortalLedger extends RunLedger {
 
-        MortalLedger(FrozenPlans plans) {
+        MortalLedger(RunPlanSource plans) {
             super(store, confirmations, notes, plans, triggers, guards);
         }
 

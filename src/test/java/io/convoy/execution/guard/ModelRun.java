@@ -6,14 +6,14 @@ import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.notes.Waiver;
 import io.convoy.execution.run.Outcome;
-import io.convoy.execution.run.PointOfReturn;
+import io.convoy.execution.run.RollbackPolicy;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Active;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.PlannedStep;
@@ -174,13 +174,13 @@ public final class ModelRun {
                 stepStarted,
                 Optional.empty(),
                 notes);
-        JsonMemory known = new JsonMemory(memory);
+        JsonStepMemory known = new JsonStepMemory(memory);
         try {
             return guards.check(step, position, context).orElseGet(() -> world.advance(step, context, known));
         } catch (RuntimeException e) {
-            return new Outcome.LookFailed(e.toString());
+            return new Outcome.PollFailed(e.toString());
         } finally {
-            memory = known.after();
+            memory = known.currentJson();
         }
     }
 
@@ -206,7 +206,7 @@ public final class ModelRun {
         if (!waivable.isEmpty()) {
             waivable.forEach(this::overrule);
         } else if (at.direction() == Direction.FORWARD
-                && PointOfReturn.allows(world.plan(), at)
+                && RollbackPolicy.canRollBack(world.plan(), at)
                 && random.nextBoolean()) {
             history.add("rollback");
             moveTo(at.rollBack());
@@ -220,7 +220,7 @@ public final class ModelRun {
 
     private void overrule(StepObjection objection) {
         history.add("overruled " + objection);
-        Waiver.keep(notes, new Waiver(objection, "model", "operator", now));
+        Waiver.save(notes, new Waiver(objection, "model", "operator", now));
     }
 
     private void complete(Active at, String event) {

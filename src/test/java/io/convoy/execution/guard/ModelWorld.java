@@ -3,7 +3,7 @@ package io.convoy.execution.guard;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Step;
@@ -26,7 +26,7 @@ public interface ModelWorld {
      * Polls a step once, either with its real handler or with a model of its effect that deletes without any check. An
      * unknown kind of step throws an {@link AssertionError}; a {@link RuntimeException} counts as a failed poll.
      */
-    Outcome advance(Step step, StepContext context, JsonMemory memory);
+    Outcome advance(Step step, StepContext context, JsonStepMemory memory);
 
     /** Injects one fault between two polls, and returns its description. */
     String injectFault(Random random, Position position);

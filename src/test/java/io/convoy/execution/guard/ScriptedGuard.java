@@ -38,7 +38,7 @@ public final class ScriptedGuard implements DeletionGuard {
         List<StepObjection> objections =
                 scripts.getOrDefault(context.cluster().name().value(), List::of).get();
         context.notes()
-                .measure(
+                .putMeasurement(
                         "replicas",
                         new Measurement(
                                 "Replicas on old",

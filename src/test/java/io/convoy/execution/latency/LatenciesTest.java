@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.is;
 import io.convoy.PostgresForTests;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
-import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.latency.LatencyStore.LatencySample;
 import io.convoy.execution.run.ClientLatency;
 import io.convoy.execution.run.RunRig;
 import io.convoy.plan.model.GeneralStep.Gate;
@@ -31,12 +31,12 @@ class LatenciesTest {
     private static final Instant NOON = Instant.parse("2026-12-18T12:00:00Z");
 
     private final RunRig.Parts parts;
-    private final Latencies latencies;
+    private final LatencyStore latencies;
     private final PretendedFleet fleet;
 
     private RunRig rig;
 
-    LatenciesTest(RunRig.Parts parts, Latencies latencies, PretendedFleet fleet) {
+    LatenciesTest(RunRig.Parts parts, LatencyStore latencies, PretendedFleet fleet) {
         this.parts = parts;
         this.latencies = latencies;
         this.fleet = fleet;
@@ -56,21 +56,21 @@ class LatenciesTest {
 
     @Test
     void aRunHasOneSampleAMinuteAndOfOldOnesOneInTen() {
-        assertThat(latencies.due(NOON)).extracting(run -> run.id()).contains(rig.run);
+        assertThat(latencies.listRunsWithoutSample(NOON)).extracting(run -> run.id()).contains(rig.run);
         for (int minute = 0; minute < 25; minute++) {
-            latencies.keep(rig.run, NOON.plusSeconds(60L * minute), felt(minute, 0));
-            latencies.keep(rig.run, NOON.plusSeconds(60L * minute), felt(999, 0));
+            latencies.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(minute, 0));
+            latencies.saveSample(rig.run, NOON.plusSeconds(60L * minute), felt(999, 0));
         }
-        assertThat(latencies.due(NOON)).extracting(run -> run.id()).doesNotContain(rig.run);
+        assertThat(latencies.listRunsWithoutSample(NOON)).extracting(run -> run.id()).doesNotContain(rig.run);
 
-        latencies.thin(NOON.plusSeconds(20 * 60));
+        latencies.downsample(NOON.plusSeconds(20 * 60));
 
-        assertThat(latencies.of(rig.run, 100))
-                .extracting(Sample::at)
+        assertThat(latencies.listSamples(rig.run, 100))
+                .extracting(LatencySample::at)
                 .hasSize(7)
                 .startsWith(NOON, NOON.plusSeconds(600), NOON.plusSeconds(1_200));
-        assertThat(latencies.first(rig.run).map(Sample::latency)).contains(felt(0, 0));
-        assertThat(latencies.latest(rig.run).map(Sample::latency)).contains(felt(24, 0));
+        assertThat(latencies.findFirst(rig.run).map(LatencySample::latency)).contains(felt(0, 0));
+        assertThat(latencies.findLatest(rig.run).map(LatencySample::latency)).contains(felt(24, 0));
     }
 
     @Test
@@ -78,11 +78,11 @@ class LatenciesTest {
         ClusterName cluster = fleet.approved(1, Duration.ofHours(1)).get(0);
         RunId run =
                 PretendedFleet.inTransaction(() -> fleet.start(cluster, "felt")).id();
-        latencies.keep(run, NOON, felt(500, 0));
-        latencies.keep(run, NOON.plusSeconds(60), felt(20, 3));
-        latencies.keep(run, NOON.plusSeconds(120), felt(30, 0));
+        latencies.saveSample(run, NOON, felt(500, 0));
+        latencies.saveSample(run, NOON.plusSeconds(60), felt(20, 3));
+        latencies.saveSample(run, NOON.plusSeconds(120), felt(30, 0));
 
-        assertThat(latencies.of(run, 2)).extracting(Sample::latency).containsExactly(felt(20, 3), felt(30, 0));
+        assertThat(latencies.listSamples(run, 2)).extracting(LatencySample::latency).containsExactly(felt(20, 3), felt(30, 0));
         given().get("/api/v1/runs/" + run + "/latencies")
                 .then()
                 .statusCode(200)

@@ -12,13 +12,13 @@ class LatencyTurnsTest {
 
     private static final Instant NOON = Instant.parse("2026-12-18T12:00:00Z");
 
-    private final LatencyTurns turns = new LatencyTurns();
+    private final LatencySampleRotation turns = new LatencySampleRotation();
     private final List<RunId> runs = Stream.generate(RunId::random).limit(3).toList();
 
     @Test
     void silentClustersAreAskedOnceAMinuteAndKeepNoOtherFromItsTurn() {
-        assertThat(turns.next(runs, NOON, 2)).isEqualTo(runs.subList(0, 2));
-        assertThat(turns.next(runs.subList(0, 2), NOON, 2)).isEmpty();
-        assertThat(turns.next(runs, NOON.plusSeconds(60), 2)).containsExactly(runs.get(2), runs.get(0));
+        assertThat(turns.selectNext(runs, NOON, 2)).isEqualTo(runs.subList(0, 2));
+        assertThat(turns.selectNext(runs.subList(0, 2), NOON, 2)).isEmpty();
+        assertThat(turns.selectNext(runs, NOON.plusSeconds(60), 2)).containsExactly(runs.get(2), runs.get(0));
     }
 }

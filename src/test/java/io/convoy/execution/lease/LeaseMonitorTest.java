@@ -59,7 +59,7 @@ class LeaseMonitorTest {
         RunRig rig = parts.begin(name -> RunRig.plan(name, List.of(freeze)));
         ClusterName cluster =
                 abandonment.abandon(rig.run, "given up", RunRig.ANN).cluster();
-        freezes.request(cluster, rig.run, "rebuild");
+        freezes.requestFreeze(cluster, rig.run, "rebuild");
 
         await().atMost(Duration.ofMinutes(1)).until(() -> {
             monitor.checkFreezes();

@@ -76,7 +76,7 @@ class LeaseReconcilerTest {
         kind.neededWhileIdle = false;
 
         assertThat(reconcileIn(RUNNING.paused("lunch"))).containsExactly("restore a");
-        assertThat(reconcileIn(RUNNING.gaveUp("failed"))).containsExactly("restore a");
+        assertThat(reconcileIn(RUNNING.needsAttention("failed"))).containsExactly("restore a");
         assertThat(reconcileIn(RUNNING)).containsExactly("apply a");
         assertThat(reconcileIn(RUNNING.rollBack())).containsExactly("apply a");
     }

@@ -10,14 +10,14 @@ class ClientLatencyTest {
 
     @Test
     void theSlowestNodeCountsForTheTailAndEachNodeByItsRequestsForTheMiddle() {
-        assertThat(ClientLatency.of(List.of(felt(1, 10, 300, 0), felt(5, 80, 100, 0.5))))
+        assertThat(ClientLatency.aggregate(List.of(felt(1, 10, 300, 0), felt(5, 80, 100, 0.5))))
                 .hasValue(felt(2, 80, 400, 0.5));
     }
 
     @Test
     void whereNobodyAsksNobodyWaits() {
-        assertThat(ClientLatency.of(List.of(felt(900, 900, 0.001, 0)))).isEmpty();
-        assertThat(ClientLatency.of(List.of())).isEmpty();
+        assertThat(ClientLatency.aggregate(List.of(felt(900, 900, 0.001, 0)))).isEmpty();
+        assertThat(ClientLatency.aggregate(List.of())).isEmpty();
     }
 
     private static ClientLatency felt(long median, long p99, double requests, double failures) {

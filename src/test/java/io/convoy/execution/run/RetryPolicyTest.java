@@ -11,13 +11,13 @@ class RetryPolicyTest {
 
     @Test
     void theWaitDoublesUpToTheLongest() {
-        assertThat(policy.after(1)).contains(Duration.ofSeconds(5));
-        assertThat(policy.after(2)).contains(Duration.ofSeconds(10));
-        assertThat(policy.after(3)).contains(Duration.ofSeconds(12));
+        assertThat(policy.delayAfter(1)).contains(Duration.ofSeconds(5));
+        assertThat(policy.delayAfter(2)).contains(Duration.ofSeconds(10));
+        assertThat(policy.delayAfter(3)).contains(Duration.ofSeconds(12));
     }
 
     @Test
     void thereIsNoWaitAfterTheLastAttempt() {
-        assertThat(policy.after(4)).isEmpty();
+        assertThat(policy.delayAfter(4)).isEmpty();
     }
 }

@@ -12,16 +12,16 @@ import io.convoy.base.Digest;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.ClaimedStep;
-import io.convoy.execution.engine.RunGuards;
+import io.convoy.execution.engine.RunPolicies;
 import io.convoy.execution.engine.RunLedger;
-import io.convoy.execution.engine.RunMoves;
+import io.convoy.execution.engine.RunCommands;
 import io.convoy.execution.engine.Runner;
-import io.convoy.execution.engine.Runs;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.engine.ScriptedHandlers;
 import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.guard.RunWatchers;
 import io.convoy.execution.store.ConfirmationStore;
-import io.convoy.execution.store.FrozenPlans;
+import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.NoteStore;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
@@ -60,13 +60,13 @@ public final class RunRig {
     public final RecordingRunTriggers triggers = new RecordingRunTriggers();
     public final ScriptedHandlers scripts = new ScriptedHandlers();
     public final RunStore store;
-    public final RunGuards guards;
+    public final RunPolicies guards;
     public final InventoryStore inventory;
     public final ShiftedClock clock;
-    public final FrozenPlans plans;
+    public final RunPlanSource plans;
     public final RunLedger ledger;
     final Runner runner;
-    public final Runs runs;
+    public final RunService runs;
     public final RunId run;
     private final AuditLog audit;
 
@@ -86,7 +86,7 @@ public final class RunRig {
                 new RunWatchers(List.of()),
                 inventory,
                 clock);
-        runs = new Runs(store, parts.confirmations, plans, new RunMoves(store, triggers, guards, clock), clock);
+        runs = new RunService(store, parts.confirmations, plans, new RunCommands(store, triggers, guards, clock), clock);
         run = inTransaction(() -> runs.start(cluster, "pilot", 1, Digest.of("plan"), ANN))
                 .id();
     }
@@ -98,7 +98,7 @@ public final class RunRig {
         private final RunStore store;
         private final ConfirmationStore confirmations;
         private final NoteStore notes;
-        private final RunGuards guards;
+        private final RunPolicies guards;
         private final InventoryStore inventory;
         private final InventoryImporter imports;
         private final AuditLog audit;
@@ -108,7 +108,7 @@ public final class RunRig {
                 RunStore store,
                 ConfirmationStore confirmations,
                 NoteStore notes,
-                RunGuards guards,
+                RunPolicies guards,
                 InventoryStore inventory,
                 InventoryImporter imports,
                 AuditLog audit,
@@ -146,11 +146,11 @@ public final class RunRig {
         clock.reset();
         inTransaction(() -> store.findRun(run)
                 .filter(left -> !left.state().isFinal())
-                .map(left -> store.write(left, new RunState.RolledBack(), clock.instant())));
+                .map(left -> store.writeState(left, new RunState.RolledBack(), clock.instant())));
     }
 
     public void advance() {
-        runner.advance(turn());
+        runner.poll(turn());
     }
 
     /**
@@ -177,23 +177,23 @@ public final class RunRig {
     }
 
     /** Executes an operator's command in a new transaction. */
-    public void ask(Consumer<Runs> wish) {
+    public void ask(Consumer<RunService> wish) {
         QuarkusTransaction.requiringNew().run(() -> wish.accept(runs));
     }
 
     public List<Attempt> attempts(String step, RunState.Direction direction) {
-        return inTransaction(() -> store.attempts(run, new StepId(step), direction));
+        return inTransaction(() -> store.listAttempts(run, new StepId(step), direction));
     }
 
     /** Returns the step memory of the forward direction, as JSON. */
     public Optional<String> memory(String step) {
-        return inTransaction(() -> store.memory(run, new StepId(step), RunState.Direction.FORWARD))
-                .before();
+        return inTransaction(() -> store.loadMemory(run, new StepId(step), RunState.Direction.FORWARD))
+                .initialJson();
     }
 
     public void remember(String step, String json) {
         QuarkusTransaction.requiringNew()
-                .run(() -> store.remember(run, new StepId(step), RunState.Direction.FORWARD, Optional.of(json)));
+                .run(() -> store.saveMemory(run, new StepId(step), RunState.Direction.FORWARD, Optional.of(json)));
     }
 
     public List<AuditEntry> acts(String act) {

@@ -38,10 +38,10 @@ class RunStateTest {
 
     @Test
     void aPausedRunResumesTheWayThatItWasGoing() {
-        assertThat(new RollingBack(3).paused("by ada").goesOn()).isEqualTo(new RollingBack(3));
+        assertThat(new RollingBack(3).paused("by ada").resume()).isEqualTo(new RollingBack(3));
         assertThat(new Waiting(3, Direction.FORWARD, NOON, "rebuilding")
                         .paused("by ada")
-                        .goesOn())
+                        .resume())
                 .isEqualTo(new Running(3));
     }
 
@@ -70,6 +70,6 @@ class RunStateTest {
                 new RolledBack());
 
         assertThat(states)
-                .allSatisfy(state -> assertThat(StateColumns.of(state).state()).isEqualTo(state));
+                .allSatisfy(state -> assertThat(StateColumns.of(state).toRunState()).isEqualTo(state));
     }
 }

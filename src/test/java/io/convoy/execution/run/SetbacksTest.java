@@ -13,40 +13,40 @@ class SetbacksTest {
 
     @Test
     void looksThatFailCountUntilOneSucceeds() {
-        Setbacks two = Setbacks.NONE.lookFailed().lookFailed();
+        FailureCounters two = FailureCounters.NONE.withFailedPoll().withFailedPoll();
 
         assertThat(two.looks()).isEqualTo(2);
-        assertThat(two.lookTaken().lookFailed().looks()).isEqualTo(1);
+        assertThat(two.withSuccessfulPoll().withFailedPoll().looks()).isEqualTo(1);
     }
 
     @Test
     void attemptsThatFailAtTheSamePlaceAreCountedWhateverLooksSucceedInBetween() {
-        Setbacks two = half(half(Setbacks.NONE).lookTaken());
+        FailureCounters two = half(half(FailureCounters.NONE).withSuccessfulPoll());
 
         assertThat(two.attempts()).isEqualTo(2);
-        assertThat(two.attemptFailed(OptionalDouble.of(0.4), "another", NOON).attempts())
+        assertThat(two.withFailedAttempt(OptionalDouble.of(0.4), "another", NOON).attempts())
                 .isEqualTo(3);
     }
 
     @Test
     void aStepThatCameFurtherThanAtAnyFailureBeforeIsCountedAnew() {
-        Setbacks two = half(half(Setbacks.NONE)).attemptFailed(OptionalDouble.of(0.2), "", NOON);
+        FailureCounters two = half(half(FailureCounters.NONE)).withFailedAttempt(OptionalDouble.of(0.2), "", NOON);
 
         assertThat(half(two).attempts()).isEqualTo(4);
-        assertThat(two.attemptFailed(OptionalDouble.of(0.51), "", NOON).attempts())
+        assertThat(two.withFailedAttempt(OptionalDouble.of(0.51), "", NOON).attempts())
                 .isEqualTo(1);
     }
 
     @Test
     void whereNothingIsMeasuredWhatItRemembersTellsHowFarItCame() {
-        Setbacks two =
-                Setbacks.NONE.attemptFailed(UNMEASURED, "node 1", NOON).attemptFailed(UNMEASURED, "node 1", NOON);
+        FailureCounters two =
+                FailureCounters.NONE.withFailedAttempt(UNMEASURED, "node 1", NOON).withFailedAttempt(UNMEASURED, "node 1", NOON);
 
         assertThat(two.attempts()).isEqualTo(2);
-        assertThat(two.attemptFailed(UNMEASURED, "node 2", NOON).attempts()).isEqualTo(1);
+        assertThat(two.withFailedAttempt(UNMEASURED, "node 2", NOON).attempts()).isEqualTo(1);
     }
 
-    private static Setbacks half(Setbacks before) {
-        return before.attemptFailed(OptionalDouble.of(0.5), "", NOON);
+    private static FailureCounters half(FailureCounters before) {
+        return before.withFailedAttempt(OptionalDouble.of(0.5), "", NOON);
     }
 }

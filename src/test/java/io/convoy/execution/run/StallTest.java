@@ -10,7 +10,7 @@ import io.convoy.base.StepId;
 import io.convoy.execution.engine.ClaimedStep;
 import io.convoy.execution.engine.Settlement;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep;
@@ -39,35 +39,35 @@ class StallTest {
 
     @Test
     void somebodyIsToldOnceOfWorkThatStandsStillAndItGoesOnBeingWatched() {
-        Attempt moved = attempt().progressed(half(), NOON);
+        Attempt moved = attempt().withProgress(half(), NOON);
 
         Settlement first = settle(moved, half(), NOON.plus(Duration.ofMinutes(7)));
         Settlement again = settle(first.attempt(), half(), NOON.plus(Duration.ofMinutes(8)));
 
-        assertThat(first.noteworthy()).contains("step.stalled");
+        assertThat(first.auditAction()).contains("step.stalled");
         assertThat(first.state()).isInstanceOf(RunState.Waiting.class);
         assertThat(first.state().reason()).isEqualTo("No progress for 7 min: 5 of 10 GiB");
-        assertThat(again.noteworthy()).isEmpty();
+        assertThat(again.auditAction()).isEmpty();
         assertThat(again.state().reason()).startsWith("No progress for 8 min");
     }
 
     @Test
     void workThatMovesAgainIsToldOfAnew() {
-        Settlement stalled = settle(attempt().progressed(half(), NOON), half(), minutes(7));
+        Settlement stalled = settle(attempt().withProgress(half(), NOON), half(), minutes(7));
         Settlement moving = settle(stalled.attempt(), Progress.of("6 of 10 GiB", 0.6, List.of()), minutes(8));
         Settlement stalledAgain = settle(moving.attempt(), Progress.of("6 of 10 GiB", 0.6, List.of()), minutes(15));
 
-        assertThat(moving.noteworthy()).isEmpty();
+        assertThat(moving.auditAction()).isEmpty();
         assertThat(moving.state().reason()).isEqualTo("6 of 10 GiB");
-        assertThat(stalledAgain.noteworthy()).contains("step.stalled");
+        assertThat(stalledAgain.auditAction()).contains("step.stalled");
     }
 
     @Test
     void slowWorkAndWorkThatNobodyCanMeasureAreNoStall() {
-        assertThat(settle(attempt().progressed(half(), NOON), half(), minutes(6))
-                        .noteworthy())
+        assertThat(settle(attempt().withProgress(half(), NOON), half(), minutes(6))
+                        .auditAction())
                 .isEmpty();
-        assertThat(settle(attempt(), Progress.unmeasured("waits"), minutes(60)).noteworthy())
+        assertThat(settle(attempt(), Progress.unmeasured("waits"), minutes(60)).auditAction())
                 .isEmpty();
     }
 
@@ -90,7 +90,7 @@ class StallTest {
                 STEP,
                 Direction.FORWARD,
                 attempt,
-                new JsonMemory(Optional.empty()),
+                new JsonStepMemory(Optional.empty()),
                 JsonNotes.empty(),
                 Optional.empty(),
                 Optional.empty());

@@ -10,7 +10,7 @@ import io.convoy.execution.guard.DeletionGuards;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.execution.notes.Waiver;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.Step;
@@ -114,7 +114,7 @@ public final class StepDriver {
                 .as("objections of %s", outcome)
                 .isNotEmpty();
         StepObjections.listIn(outcome)
-                .forEach(objection -> Waiver.keep(notes, new Waiver(objection, "test", "test", Instant.now())));
+                .forEach(objection -> Waiver.save(notes, new Waiver(objection, "test", "test", Instant.now())));
     }
 
     /** Wraps a handler so that the guards are checked before each call, as at that position of a run. */
@@ -148,16 +148,16 @@ public final class StepDriver {
         Instant now = Instant.now();
         StepContext context =
                 new StepContext(RUN, new StepId("step"), direction, cluster, 1, now, now, Optional.empty(), notes);
-        JsonMemory known = new JsonMemory(memory);
+        JsonStepMemory known = new JsonStepMemory(memory);
         try {
-            last = handler.advance(step, context, known.as(handler.memoryType()).orElseThrow());
+            last = handler.advance(step, context, known.deserialize(handler.memoryType()).orElseThrow());
         } catch (RuntimeException e) {
             if (!endsAttempt.test(e)) {
                 throw e;
             }
             last = Outcome.waiting(String.valueOf(e.getMessage()), Duration.ofSeconds(1));
         }
-        memory = known.after();
+        memory = known.currentJson();
         return last;
     }
 

@@ -51,7 +51,7 @@ class AbandonedFreezeTest {
         rig.advance();
         Cluster cluster =
                 TestClusters.moving("frozen-" + rig.run.value().toString().substring(0, 8));
-        freezes.request(cluster.name(), rig.run, "rebuild");
+        freezes.requestFreeze(cluster.name(), rig.run, "rebuild");
         reconciler.reconcile(leases, cluster);
         assertThat(freezes.find(cluster.name())).isPresent();
 

@@ -54,7 +54,7 @@ class OpenPermitsPreconditionTest {
                 .asString()
                 .contains("nightly-load", permit.id().toString());
 
-        permits.giveBack(cluster.name(), permit.id(), JOB);
+        permits.returnPermit(cluster.name(), permit.id(), JOB);
         assertThat(check("decommission-127.1.1.1")).isEmpty();
     }
 

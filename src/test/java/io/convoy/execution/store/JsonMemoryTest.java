@@ -33,42 +33,42 @@ class JsonMemoryTest {
 
     @Test
     void whatIsForgottenOrWasNeverKeptLeavesNothing() {
-        JsonMemory memory = new JsonMemory(text(NOTES));
-        memory.as(Notes.class).ifPresent(StepMemory::forget);
+        JsonStepMemory memory = new JsonStepMemory(text(NOTES));
+        memory.deserialize(Notes.class).ifPresent(StepMemory::clear);
 
-        assertThat(memory.after()).isEmpty();
-        assertThat(new JsonMemory(Optional.empty())
-                        .as(Notes.class)
+        assertThat(memory.currentJson()).isEmpty();
+        assertThat(new JsonStepMemory(Optional.empty())
+                        .deserialize(Notes.class)
                         .orElseThrow()
-                        .known())
+                        .get())
                 .isEmpty();
     }
 
     @Test
     void aLookThatNeverBeganChangesNothing() {
-        assertThat(new JsonMemory(text(NOTES)).after()).isEqualTo(text(NOTES));
+        assertThat(new JsonStepMemory(text(NOTES)).currentJson()).isEqualTo(text(NOTES));
     }
 
     @Test
     void whatIsInAnotherFormIsForgottenInsteadOfHalfUnderstood() {
-        JsonMemory older = new JsonMemory(Optional.of("{\"at\": \"2026-11-20T12:00:00Z\", \"since\": \"noon\"}"));
+        JsonStepMemory older = new JsonStepMemory(Optional.of("{\"at\": \"2026-11-20T12:00:00Z\", \"since\": \"noon\"}"));
 
-        assertThat(older.as(Notes.class)).isEmpty();
-        assertThat(older.after()).isEmpty();
+        assertThat(older.deserialize(Notes.class)).isEmpty();
+        assertThat(older.currentJson()).isEmpty();
     }
 
     @Test
     void whatAnOlderConvoyRemembersIsUnderstoodWithoutWhatIsNewAndWhatIsGone() {
-        JsonMemory older = new JsonMemory(
+        JsonStepMemory older = new JsonStepMemory(
                 Optional.of(
                         "{\"at\": \"2026-11-20T12:00:00.123456789Z\", \"pause\": \"PT0.007S\", \"counts\": {\"a\": 1}, \"mood\": 3}"));
 
-        assertThat(older.as(Notes.class).orElseThrow().known()).contains(NOTES);
+        assertThat(older.deserialize(Notes.class).orElseThrow().get()).contains(NOTES);
     }
 
     private static Optional<String> text(Notes notes) {
-        JsonMemory memory = new JsonMemory(Optional.empty());
-        memory.as(Notes.class).orElseThrow().keep(notes);
-        return memory.after();
+        JsonStepMemory memory = new JsonStepMemory(Optional.empty());
+        memory.deserialize(Notes.class).orElseThrow().set(notes);
+        return memory.currentJson();
     }
 }

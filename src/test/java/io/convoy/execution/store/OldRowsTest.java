@@ -30,8 +30,8 @@ class OldRowsTest {
                     "00000000-0000-0000-0000-000000000001",
                     "[{\"subject\":\"keyspace ads\",\"found\":\"there\",\"expected\":\"absent\"}]");
 
-    private final AttemptText text =
-            new AttemptText(JsonMapper.builder().addModule(new Jdk8Module()).build());
+    private final AttemptJsonCodec text =
+            new AttemptJsonCodec(JsonMapper.builder().addModule(new Jdk8Module()).build());
 
     @Test
     void attemptsAndDifferencesAreReadAsTheyWereWritten() throws SQLException {
@@ -47,12 +47,12 @@ class OldRowsTest {
                     from run join step_attempt on step_attempt.run = id join run_watch on run_watch.run = id
                     """);
             assertThat(row.next()).isTrue();
-            assertThat(text.notes(row.getString(1))).containsExactly("it's \0 odd");
-            assertThat(text.progress(row.getString(2))).isEqualTo(Progress.of("half of it", 0.5, List.of()));
+            assertThat(text.readNotes(row.getString(1))).containsExactly("it's \0 odd");
+            assertThat(text.readProgress(row.getString(2))).isEqualTo(Progress.of("half of it", 0.5, List.of()));
             List<Difference> differences = List.of(new Difference("keyspace ads", "there", "absent"));
-            assertThat(DifferenceText.read(row.getString(3))).isEqualTo(differences);
-            assertThat(DifferenceText.read(row.getString(4))).isEqualTo(differences);
-            assertThat(DifferenceText.read(row.getString(5))).isEmpty();
+            assertThat(DifferenceJsonCodec.read(row.getString(3))).isEqualTo(differences);
+            assertThat(DifferenceJsonCodec.read(row.getString(4))).isEqualTo(differences);
+            assertThat(DifferenceJsonCodec.read(row.getString(5))).isEmpty();
             assertThat(row.getString(6)).isEqualTo("json");
         }
     }

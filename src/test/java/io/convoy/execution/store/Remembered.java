@@ -10,8 +10,8 @@ public final class Remembered {
     private Remembered() {}
 
     public static <M extends Record> M again(M memory, Class<M> type) {
-        JsonMemory look = new JsonMemory(Optional.empty());
-        look.as(type).orElseThrow().keep(memory);
-        return new JsonMemory(look.after()).as(type).orElseThrow().known().orElseThrow();
+        JsonStepMemory look = new JsonStepMemory(Optional.empty());
+        look.deserialize(type).orElseThrow().set(memory);
+        return new JsonStepMemory(look.currentJson()).deserialize(type).orElseThrow().get().orElseThrow();
     }
 }

@@ -10,12 +10,12 @@ import static org.hamcrest.Matchers.equalTo;
 import io.convoy.PostgresForTests;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
-import io.convoy.execution.run.ChangeProbe;
+import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.store.WatchStore;
+import io.convoy.execution.store.DriftStore;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.Gate;
@@ -42,15 +42,15 @@ class ForeignChangeTest {
     private static final Difference STRANGER = new Difference("node 10.9.9.9", "new in dc_old r1", "no such node");
 
     private final RunRig.Parts parts;
-    private final WatchStore table;
-    private final WatchSettings settings;
+    private final DriftStore table;
+    private final DriftCheckSettings settings;
     private final FakeChangeProbe probe = new FakeChangeProbe();
 
     private RunRig rig;
-    private ChangeLedger changes;
-    private ChangeLook look;
+    private DriftLedger changes;
+    private DriftDetector look;
 
-    ForeignChangeTest(RunRig.Parts parts, WatchStore table, WatchSettings settings) {
+    ForeignChangeTest(RunRig.Parts parts, DriftStore table, DriftCheckSettings settings) {
         this.parts = parts;
         this.table = table;
         this.settings = settings;
@@ -60,7 +60,7 @@ class ForeignChangeTest {
     void begin() {
         rig = parts.begin(ForeignChangeTest::plan);
         changes = new ChangesInTransactions();
-        look = new ChangeLook(List.of(probe), changes, rig.inventory, settings, rig.clock);
+        look = new DriftDetector(List.of(probe), changes, rig.inventory, settings, rig.clock);
         taken(rig.clock.instant());
     }
 
@@ -72,8 +72,8 @@ class ForeignChangeTest {
     @Test
     void aChangeIsToldAtTheNextSafePointWithWhatToDo() {
         probe.found = List.of(SUDDEN, STRANGER);
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
 
         rig.drive();
 
@@ -103,11 +103,11 @@ class ForeignChangeTest {
     @Test
     void whatOneLookAloneHasSeenIsNotBelieved() {
         probe.found = List.of(SUDDEN);
-        look.take(rig.run);
+        look.checkRun(rig.run);
         probe.found = List.of();
-        look.take(rig.run);
+        look.checkRun(rig.run);
         probe.found = List.of(SUDDEN);
-        look.take(rig.run);
+        look.checkRun(rig.run);
 
         rig.drive();
 
@@ -117,13 +117,13 @@ class ForeignChangeTest {
     @Test
     void aStepThatCannotBeTakenBackIsToldOfAllThatNobodyHasAccepted() {
         probe.found = List.of(SUDDEN);
-        assertThat(look.unaccepted(rig.run)).as("at the first look").containsExactly(SUDDEN);
+        assertThat(look.findUnacceptedDrift(rig.run)).as("at the first look").containsExactly(SUDDEN);
 
         told(SUDDEN);
         rig.ask(runs -> runs.retry(rig.run, ANN));
         probe.found = List.of(SUDDEN, STRANGER);
 
-        assertThat(look.unaccepted(rig.run)).containsExactly(STRANGER);
+        assertThat(look.findUnacceptedDrift(rig.run)).containsExactly(STRANGER);
     }
 
     @Test
@@ -131,8 +131,8 @@ class ForeignChangeTest {
         told(SUDDEN);
 
         rig.ask(runs -> runs.retry(rig.run, ANN));
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.drive();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
@@ -147,8 +147,8 @@ class ForeignChangeTest {
         told(SUDDEN);
         rig.ask(runs -> runs.retry(rig.run, ANN));
         probe.found = List.of(SUDDEN, STRANGER);
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
 
         rig.advance();
 
@@ -160,18 +160,18 @@ class ForeignChangeTest {
         told(SUDDEN);
         rig.ask(runs -> runs.pause(rig.run, ANN));
         rig.ask(runs -> runs.resume(rig.run, ANN));
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.advance();
         assertThat(rig.state()).isInstanceOf(RunState.Running.class);
 
         probe.found = List.of(SUDDEN, STRANGER);
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.advance();
         rig.ask(runs -> runs.rollBack(rig.run, ANN));
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.drive();
 
         assertThat(rig.state()).isInstanceOf(RunState.RolledBack.class);
@@ -181,8 +181,8 @@ class ForeignChangeTest {
     @Test
     void aRunThatWasPausedBeforeAnybodyWasToldIsToldWhenItIsResumed() {
         probe.found = List.of(SUDDEN);
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.ask(runs -> runs.pause(rig.run, ANN));
         rig.advance();
         assertThat(rig.state()).isInstanceOf(RunState.Paused.class);
@@ -213,15 +213,15 @@ class ForeignChangeTest {
         rig.advance();
         rig.advance();
         probe.found = List.of(SUDDEN);
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
     }
 
     @Test
     void whatIsChangedBackBeforeTheSafePointIsNotTold() {
         changeInTheMidstOfAStepThatCannotBeLeft();
         probe.found = List.of();
-        look.take(rig.run);
+        look.checkRun(rig.run);
 
         rig.drive();
 
@@ -232,41 +232,41 @@ class ForeignChangeTest {
     void aLookDuringWhichTheRunGoesOnSaysNothing() {
         probe.found = List.of(SUDDEN);
         probe.meanwhile = () -> rig.advance();
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         probe.meanwhile = () -> {};
 
-        assertThat(inTransaction(() -> rig.store.untold(rig.run))).isEmpty();
+        assertThat(inTransaction(() -> rig.store.findUnreportedDrift(rig.run))).isEmpty();
     }
 
     @Test
     void aClusterThatCannotBeSeenOrAnswersTooLateIsNotChanged() {
-        look.take(rig.run);
+        look.checkRun(rig.run);
         probe.found = List.of(SUDDEN);
         probe.meanwhile = () -> {
             throw new IllegalStateException("No node answers");
         };
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         probe.meanwhile = () -> rig.clock.forward(settings.longest().plusSeconds(1));
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
 
-        assertThat(inTransaction(() -> rig.store.untold(rig.run))).isEmpty();
+        assertThat(inTransaction(() -> rig.store.findUnreportedDrift(rig.run))).isEmpty();
     }
 
     @Test
     void twoInstancesThatSeeTheSameTellItOnce() {
         probe.found = List.of(SUDDEN);
-        ChangeLedger.Watched asSeenByTheOther =
-                inTransaction(() -> changes.watched(rig.run)).orElseThrow();
-        look.take(rig.run);
-        look.take(rig.run);
+        DriftLedger.WatchedRun asSeenByTheOther =
+                inTransaction(() -> changes.findWatchedRun(rig.run)).orElseThrow();
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.advance();
         rig.ask(runs -> runs.retry(rig.run, ANN));
 
-        changes.settle(asSeenByTheOther, probe.found, rig.clock.instant());
-        changes.settle(asSeenByTheOther, probe.found, rig.clock.instant());
+        changes.recordResult(asSeenByTheOther, probe.found, rig.clock.instant());
+        changes.recordResult(asSeenByTheOther, probe.found, rig.clock.instant());
         rig.drive();
 
         assertThat(rig.state()).isInstanceOf(RunState.Succeeded.class);
@@ -288,7 +288,7 @@ class ForeignChangeTest {
     @Test
     void aRunWhoseClusterDoesNotExistIsNotLookedAtAgain() {
         probe.knowsSuchPlans = false;
-        look.take(rig.run);
+        look.checkRun(rig.run);
 
         assertThat(probe.looks).isZero();
         assertThat(taken(rig.clock.instant().plus(Duration.ofDays(365)))).doesNotContain(rig.run);
@@ -296,14 +296,14 @@ class ForeignChangeTest {
 
     private void told(Difference difference) {
         probe.found = List.of(difference);
-        look.take(rig.run);
-        look.take(rig.run);
+        look.checkRun(rig.run);
+        look.checkRun(rig.run);
         rig.advance();
         assertThat(rig.state()).isInstanceOf(RunState.NeedsAttention.class);
     }
 
     private List<RunId> taken(Instant now) {
-        return changes.take(1_000, now);
+        return changes.claimDueRuns(1_000, now);
     }
 
     private static ChangePlan plan(ClusterName cluster) {
@@ -316,7 +316,7 @@ class ForeignChangeTest {
     }
 
     /** Sees what the test says. */
-    private static final class FakeChangeProbe implements ChangeProbe {
+    private static final class FakeChangeProbe implements DriftProbe {
 
         private List<Difference> found = new ArrayList<>();
         private Runnable meanwhile = () -> {};
@@ -337,35 +337,35 @@ class ForeignChangeTest {
     }
 
     /** What the container's proxy does for the real one. */
-    private final class ChangesInTransactions extends ChangeLedger {
+    private final class ChangesInTransactions extends DriftLedger {
 
         ChangesInTransactions() {
             super(rig.store, table, rig.plans, rig.triggers, settings);
         }
 
         @Override
-        List<RunId> take(int most, Instant now) {
-            return inTransaction(() -> super.take(most, now));
+        List<RunId> claimDueRuns(int most, Instant now) {
+            return inTransaction(() -> super.claimDueRuns(most, now));
         }
 
         @Override
-        Optional<Watched> watched(RunId id) {
-            return inTransaction(() -> super.watched(id));
+        Optional<WatchedRun> findWatchedRun(RunId id) {
+            return inTransaction(() -> super.findWatchedRun(id));
         }
 
         @Override
-        List<Difference> unaccepted(RunId id, List<Difference> found) {
-            return inTransaction(() -> super.unaccepted(id, found));
+        List<Difference> filterUnaccepted(RunId id, List<Difference> found) {
+            return inTransaction(() -> super.filterUnaccepted(id, found));
         }
 
         @Override
-        void never(RunId id) {
-            QuarkusTransaction.requiringNew().run(() -> super.never(id));
+        void disableChecks(RunId id) {
+            QuarkusTransaction.requiringNew().run(() -> super.disableChecks(id));
         }
 
         @Override
-        void settle(Watched watched, List<Difference> found, Instant now) {
-            QuarkusTransaction.requiringNew().run(() -> super.settle(watched, found, now));
+        void recordResult(WatchedRun watched, List<Difference> found, Instant now) {
+            QuarkusTransaction.requiringNew().run(() -> super.recordResult(watched, found, now));
         }
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.hooks.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.hooks.delivery.HookReply.Answered;
+import io.convoy.hooks.delivery.HookReply.Response;
 import io.convoy.hooks.delivery.WebhookAnswer.Agreed;
 import io.convoy.hooks.delivery.WebhookAnswer.Failed;
 import io.convoy.hooks.delivery.WebhookAnswer.NotYet;
@@ -72,11 +72,11 @@ class AnswerReaderTest {
         for (String odd : List.of("\"perhaps\"", "\"\"", "null", "{}", "true")) {
             assertThat(read(202, "{\"answer\": " + odd + "}"))
                     .isInstanceOfSatisfying(
-                            Refused.class, refused -> assertThat(refused.said()).contains("not yes, no or not-yet"));
+                            Refused.class, refused -> assertThat(refused.responseText()).contains("not yes, no or not-yet"));
         }
         assertThat(read(202, "{\"answer\": \"yes\"}")).isEqualTo(new Agreed(202));
         assertThat(read(200, "{\"answer\": \"not-y")).isInstanceOf(Failed.class);
-        assertThat(AnswerReader.read(new Answered(200, Optional.empty(), "{\"answer\"", true), NOON))
+        assertThat(WebhookAnswerParser.parseDecision(new Response(200, Optional.empty(), "{\"answer\"", true), NOON))
                 .isInstanceOf(Failed.class);
     }
 
@@ -84,17 +84,17 @@ class AnswerReaderTest {
     void aReceiversWordsAreShortenedToOnePrintableLine() {
         WebhookAnswer answer = read(400, "a\u001b[31m\r\nb\u202ec" + "é".repeat(1000));
 
-        assertThat(answer).isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.said())
+        assertThat(answer).isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.responseText())
                 .startsWith("a [31m b cé")
-                .hasSize(Said.LONGEST + 1)
+                .hasSize(SanitizedText.MAX_CODE_POINTS + 1)
                 .endsWith("…"));
     }
 
     @Test
     void toAnEventEveryTwoHundredIsAReceipt() {
-        Answered accepted = new Answered(202, Optional.empty(), "{\"answer\": \"not-yet\"}", false);
+        Response accepted = new Response(202, Optional.empty(), "{\"answer\": \"not-yet\"}", false);
 
-        assertThat(AnswerReader.receipt(accepted, NOON)).isEqualTo(new Agreed(202));
+        assertThat(WebhookAnswerParser.parseAcknowledgement(accepted, NOON)).isEqualTo(new Agreed(202));
     }
 
     private static NotYet notYet(int status, String reason, Duration retryAfter) {
@@ -102,10 +102,10 @@ class AnswerReaderTest {
     }
 
     private static WebhookAnswer read(int status, String body) {
-        return AnswerReader.read(new Answered(status, Optional.empty(), body, false), NOON);
+        return WebhookAnswerParser.parseDecision(new Response(status, Optional.empty(), body, false), NOON);
     }
 
     private static WebhookAnswer read(int status, String body, String retryAfter) {
-        return AnswerReader.read(new Answered(status, Optional.of(retryAfter), body, false), NOON);
+        return WebhookAnswerParser.parseDecision(new Response(status, Optional.of(retryAfter), body, false), NOON);
     }
 }

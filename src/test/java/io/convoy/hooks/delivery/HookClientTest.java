@@ -34,10 +34,10 @@ class HookClientTest {
     @EnumSource(names = "WEB", mode = EnumSource.Mode.EXCLUDE)
     @Timeout(120)
     void noReceiverKeepsItWaiting(HostileServer.Manner manner) {
-        HookClient client = new HookClient(new HookRoute(List.of(), true), Duration.ofMillis(300));
+        HookClient client = new HookClient(new RestrictedDnsResolver(List.of(), true), Duration.ofMillis(300));
         try (HostileServer receiver = new HostileServer(manner)) {
             assertThat(client.send(new HttpPost("http://127.0.0.1:" + receiver.port())))
-                    .isInstanceOf(HookReply.NoAnswer.class);
+                    .isInstanceOf(HookReply.NoResponse.class);
         }
     }
 }

@@ -9,9 +9,9 @@ import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
 import io.convoy.hooks.delivery.Automation.Answer;
-import io.convoy.hooks.delivery.HookReply.Answered;
-import io.convoy.hooks.delivery.HookReply.NoAnswer;
-import io.convoy.hooks.delivery.HooksConfig.Subscriber;
+import io.convoy.hooks.delivery.HookReply.Response;
+import io.convoy.hooks.delivery.HookReply.NoResponse;
+import io.convoy.hooks.delivery.HooksConfig.SubscriberConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ class HookPostTest {
 
     private final HookEvent event = new WebhookCall(
                     new ClusterName("orders"), RunId.random(), new StepId("050-cutover"), "forward", "move clients")
-            .event();
+            .toEvent();
     private final CountDownLatch silence = new CountDownLatch(1);
     private final Automation automation = new Automation(this::answer);
 
@@ -75,7 +75,7 @@ class HookPostTest {
         }
 
         @Override
-        public List<Subscriber> subscribers() {
+        public List<SubscriberConfig> subscribers() {
             return List.of();
         }
     }
@@ -84,7 +84,7 @@ class HookPostTest {
         return switch (message.path()) {
             case "/moved" ->
                 new Answer(307, "", List.of("Location", automation().url() + "/ok"));
-            case "/endless" -> Answer.of(200, "x".repeat(10 * HookClient.MOST_READ));
+            case "/endless" -> Answer.of(200, "x".repeat(10 * HookClient.MAX_BODY_BYTES));
             case "/silent" -> keepSilent();
             default -> new Answer(503, "busy", List.of("Retry-After", "7"));
         };
@@ -113,7 +113,7 @@ class HookPostTest {
     void anEventArrivesAsACloudEventThatBothKeysHaveSigned() throws Exception {
         HookReply reply = post("/ok", Optional.of(keys(OLD, NEW)));
 
-        assertThat(reply).isEqualTo(new Answered(503, Optional.of("7"), "busy", false));
+        assertThat(reply).isEqualTo(new Response(503, Optional.of("7"), "busy", false));
         Automation.Message message = automation.received().get(0);
         assertThat(message.header("webhook-id")).isEqualTo(event.id());
         assertThat(message.header("webhook-timestamp")).isEqualTo("" + NOON.getEpochSecond());
@@ -154,16 +154,16 @@ class HookPostTest {
     @Test
     void itFollowsNoRedirect() {
         assertThat(post("/moved", Optional.empty()))
-                .isInstanceOfSatisfying(Answered.class, answered -> assertThat(answered.status())
+                .isInstanceOfSatisfying(Response.class, answered -> assertThat(answered.status())
                         .isEqualTo(307));
         assertThat(automation.received()).hasSize(1);
     }
 
     @Test
     void itReadsNoMoreOfAnAnswerThanItMay() {
-        assertThat(post("/endless", Optional.empty())).isInstanceOfSatisfying(Answered.class, answered -> {
-            assertThat(answered.body()).hasSize(HookClient.MOST_READ);
-            assertThat(answered.cut()).isTrue();
+        assertThat(post("/endless", Optional.empty())).isInstanceOfSatisfying(Response.class, answered -> {
+            assertThat(answered.body()).hasSize(HookClient.MAX_BODY_BYTES);
+            assertThat(answered.truncated()).isTrue();
         });
     }
 
@@ -171,7 +171,7 @@ class HookPostTest {
     void itWaitsNoLongerThanItMay() {
         HookReply reply = post(Duration.ofMillis(300), "/silent", Optional.empty());
 
-        assertThat(reply).isInstanceOfSatisfying(NoAnswer.class, none -> assertThat(none.reason())
+        assertThat(reply).isInstanceOfSatisfying(NoResponse.class, none -> assertThat(none.reason())
                 .startsWith("no answer within"));
     }
 
@@ -184,7 +184,7 @@ class HookPostTest {
         replies.add(post("/ok", Optional.of(file("no-key", "hunter2"))));
         replies.add(post("/ok", Optional.of(new SecretReference("env:CONVOY_NO_SUCH_KEY"))));
 
-        assertThat(replies).allSatisfy(reply -> assertThat(reply).isInstanceOf(NoAnswer.class));
+        assertThat(replies).allSatisfy(reply -> assertThat(reply).isInstanceOf(NoResponse.class));
         assertThat(replies.toString())
                 .contains(
                         "ConnectException", "does not hold a URL", "does not hold a signing key", "CONVOY_NO_SUCH_KEY")
@@ -196,7 +196,7 @@ class HookPostTest {
     }
 
     private HookReply post(Duration timeout, String path, Optional<SecretReference> secret) {
-        HookPost post = new HookPost(new Settings(timeout), Clock.fixed(NOON, ZoneOffset.UTC));
+        HookSender post = new HookSender(new Settings(timeout), Clock.fixed(NOON, ZoneOffset.UTC));
         return post.send(new HookReceiver(file("url", automation.url() + path), secret), event);
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HookRouteTest {
 
-    private final HookRoute usual = new HookRoute(List.of(), false);
+    private final RestrictedDnsResolver usual = new RestrictedDnsResolver(List.of(), false);
 
     @ParameterizedTest
     @ValueSource(
@@ -29,29 +29,29 @@ class HookRouteTest {
                 "224.0.0.1"
             })
     void noMessageReachesWhereACloudTellsAMachinesCredentials(String address) throws UnknownHostException {
-        assertThat(usual.allows(InetAddress.getByName(address))).isFalse();
+        assertThat(usual.isAllowed(InetAddress.getByName(address))).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10.2.0.1", "93.184.216.34", "2001:db8::1"})
     void receiversMayBeInThePrivateNetworkAndOutside(String address) throws UnknownHostException {
-        assertThat(usual.allows(InetAddress.getByName(address))).isTrue();
+        assertThat(usual.isAllowed(InetAddress.getByName(address))).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "127.8.8.8", "::1"})
     void thisMachineIsReachedOnlyWhereThatIsAllowed(String address) throws UnknownHostException {
-        assertThat(usual.allows(InetAddress.getByName(address))).isFalse();
-        assertThat(new HookRoute(List.of(), true).allows(InetAddress.getByName(address)))
+        assertThat(usual.isAllowed(InetAddress.getByName(address))).isFalse();
+        assertThat(new RestrictedDnsResolver(List.of(), true).isAllowed(InetAddress.getByName(address)))
                 .isTrue();
     }
 
     @Test
     void onlyTheNamedRangesAreReachedWhereThereAreSome() throws UnknownHostException {
-        HookRoute narrow = new HookRoute(List.of(AddressRange.parse("10.2.0.0/16")), true);
+        RestrictedDnsResolver narrow = new RestrictedDnsResolver(List.of(AddressRange.parse("10.2.0.0/16")), true);
 
-        assertThat(narrow.allows(InetAddress.getByName("10.2.0.1"))).isTrue();
-        assertThat(narrow.allows(InetAddress.getByName("10.3.0.1"))).isFalse();
+        assertThat(narrow.isAllowed(InetAddress.getByName("10.2.0.1"))).isTrue();
+        assertThat(narrow.isAllowed(InetAddress.getByName("10.3.0.1"))).isFalse();
         assertThatThrownBy(() -> narrow.resolve("localhost"))
                 .hasMessageContaining("convoy.hooks.addresses")
                 .hasMessageNotContaining("localhost");

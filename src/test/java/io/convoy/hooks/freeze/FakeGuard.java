@@ -1,7 +1,7 @@
 package io.convoy.hooks.freeze;
 
 import io.convoy.base.ClusterName;
-import io.convoy.hooks.freeze.NodeGuard.Setting;
+import io.convoy.hooks.freeze.NodeGuardrails.GuardrailSetting;
 import io.convoy.inventory.model.Cluster;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -55,30 +55,30 @@ public class FakeGuard implements SchemaGuard {
     }
 
     @Override
-    public List<NodeGuard> enforce(Cluster cluster) {
+    public List<NodeGuardrails> enforce(Cluster cluster) {
         nodes(cluster.name()).replaceAll((node, value) -> down.contains(node) ? value : "false");
         return look(cluster);
     }
 
     @Override
-    public List<NodeGuard> restore(Cluster cluster, List<Setting> originals) {
+    public List<NodeGuardrails> restore(Cluster cluster, List<GuardrailSetting> originals) {
         originals.stream().filter(setting -> !down.contains(setting.node())).forEach(setting -> nodes(cluster.name())
                 .replace(setting.node(), setting.value()));
         return look(cluster);
     }
 
     @Override
-    public List<NodeGuard> look(Cluster cluster) {
-        List<NodeGuard> seen = new ArrayList<>();
+    public List<NodeGuardrails> look(Cluster cluster) {
+        List<NodeGuardrails> seen = new ArrayList<>();
         new TreeMap<>(nodes(cluster.name())).forEach((node, value) -> seen.add(look(node, value)));
         return seen;
     }
 
-    private NodeGuard look(String node, String value) {
+    private NodeGuardrails look(String node, String value) {
         return down.contains(node)
-                ? new NodeGuard(node, false, List.of(), Optional.of("connection refused"))
-                : new NodeGuard(
-                        node, value.equals("false"), List.of(new Setting(node, DROPS, value)), Optional.empty());
+                ? new NodeGuardrails(node, false, List.of(), Optional.of("connection refused"))
+                : new NodeGuardrails(
+                        node, value.equals("false"), List.of(new GuardrailSetting(node, DROPS, value)), Optional.empty());
     }
 
     private Map<String, String> nodes(ClusterName cluster) {

@@ -68,13 +68,13 @@ class SchemaFreezeTest {
     SchemaPermissions permissions;
 
     @Inject
-    FreezeKeeper keeper;
+    FreezeReconciler keeper;
 
     @Inject
     OperatorFreezes operatorFreezes;
 
     @Inject
-    OriginalStore originals;
+    OriginalGuardrailStore originals;
 
     @Inject
     FakeGuard guard;
@@ -110,7 +110,7 @@ class SchemaFreezeTest {
         guard.up("10.0.0.2");
 
         freezes.release(cluster, run);
-        operatorFreezes.lift(cluster, OPERATOR);
+        operatorFreezes.liftFreeze(cluster, OPERATOR);
     }
 
     @Test
@@ -119,16 +119,16 @@ class SchemaFreezeTest {
 
         assertThat(frozen).isInstanceOf(Enforced.class);
         assertThat(guard.dropsPass(name)).isFalse();
-        assertThat(permissions.of(name).allowed()).isFalse();
-        assertThat(permissions.of(name).reason()).contains("rebuild of dc_new");
+        assertThat(permissions.permissionFor(name).allowed()).isFalse();
+        assertThat(permissions.permissionFor(name).reason()).contains("rebuild of dc_new");
 
         FreezeProgress released = freezes.release(cluster, run);
 
         assertThat(released).isEqualTo(new Released(List.of()));
         assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
         assertThat(guard.setting(name, "10.0.0.3")).isEqualTo("false");
-        assertThat(permissions.of(name)).isEqualTo(SchemaPermission.ALLOWED);
-        assertThat(originals.of(name)).isEmpty();
+        assertThat(permissions.permissionFor(name)).isEqualTo(SchemaPermission.ALLOWED);
+        assertThat(originals.listByCluster(name)).isEmpty();
         assertThat(freezes.release(cluster, run)).isEqualTo(new Released(List.of()));
     }
 
@@ -141,8 +141,8 @@ class SchemaFreezeTest {
                 .isEqualTo(new WaitingForPermits(List.of(returned, forgotten)));
         assertThat(guard.dropsPass(name)).isTrue();
 
-        permits.giveBack(name, returned.id(), JOB);
-        permits.giveBack(name, returned.id(), JOB);
+        permits.returnPermit(name, returned.id(), JOB);
+        permits.returnPermit(name, returned.id(), JOB);
         assertThat(freezes.advance(cluster, run, "rebuild")).isEqualTo(new WaitingForPermits(List.of(forgotten)));
 
         clock.forward(MINUTE.plusSeconds(1));
@@ -152,13 +152,13 @@ class SchemaFreezeTest {
     @Test
     void noPermitIsGrantedOrRenewedOnceAFreezeIsRequested() {
         Permit permit = permits.grant(name, MINUTE, "drop staging tables", JOB);
-        freezes.request(name, run, "rebuild");
+        freezes.requestFreeze(name, run, "rebuild");
 
         assertThatThrownBy(() -> permits.grant(name, MINUTE, "drop", JOB))
                 .isInstanceOfSatisfying(Refusal.class, SchemaFreezeTest::isLocked);
         assertThatThrownBy(() -> permits.renew(name, permit.id(), MINUTE, JOB))
                 .isInstanceOfSatisfying(Refusal.class, SchemaFreezeTest::isLocked);
-        permits.giveBack(name, permit.id(), JOB);
+        permits.returnPermit(name, permit.id(), JOB);
     }
 
     private static void isLocked(Refusal refusal) {
@@ -171,7 +171,7 @@ class SchemaFreezeTest {
         freezes.advance(cluster, run, "rebuild");
         RunId other = RunId.random();
 
-        assertThatThrownBy(() -> freezes.request(name, other, "another rebuild"))
+        assertThatThrownBy(() -> freezes.requestFreeze(name, other, "another rebuild"))
                 .isInstanceOfSatisfying(
                         Refusal.class, refusal -> assertThat(refusal.kind()).isEqualTo(Refusal.Kind.CONFLICT));
         freezes.release(cluster, other);
@@ -196,7 +196,7 @@ class SchemaFreezeTest {
         FreezeProgress progress = freezes.advance(cluster, run, "rebuild");
 
         assertThat(progress).isInstanceOfSatisfying(NotEnforced.class, missing -> assertThat(missing.nodes())
-                .extracting(NodeGuard::node)
+                .extracting(NodeGuardrails::node)
                 .containsExactly("10.0.0.2"));
         assertThat(progress.describe()).contains("10.0.0.2 (not reachable: connection refused)");
     }
@@ -219,15 +219,15 @@ class SchemaFreezeTest {
         freezes.advance(cluster, run, "rebuild");
         guard.down("10.0.0.2");
         assertThat(freezes.release(cluster, run))
-                .isInstanceOfSatisfying(Released.class, released -> assertThat(released.unreachable())
+                .isInstanceOfSatisfying(Released.class, released -> assertThat(released.unreachableNodes())
                         .hasSize(1));
-        assertThat(originals.clustersLeftOver()).contains(name);
+        assertThat(originals.listClustersWithLeftovers()).contains(name);
 
         guard.up("10.0.0.2");
-        keeper.settleLeftovers(cluster);
+        keeper.restoreLeftoverNodes(cluster);
 
         assertThat(guard.setting(name, "10.0.0.2")).isEqualTo("true");
-        assertThat(originals.clustersLeftOver()).doesNotContain(name);
+        assertThat(originals.listClustersWithLeftovers()).doesNotContain(name);
     }
 
     @Test
@@ -244,7 +244,7 @@ class SchemaFreezeTest {
     @Test
     void aFreezeWhoseStepWasOverriddenIsEnforcedOnTheNodesThatAnswer() {
         guard.down("10.0.0.2");
-        freezes.request(name, run, "rebuild");
+        freezes.requestFreeze(name, run, "rebuild");
 
         ChangePlan plan = RunRig.plan(
                 name,
@@ -269,19 +269,19 @@ class SchemaFreezeTest {
         assertThat(guard.dropsPass(name)).isTrue();
         assertThatThrownBy(() -> permits.renew(name, permit.id(), MINUTE, JOB)).hasMessageContaining("disk swap");
 
-        permits.giveBack(name, permit.id(), JOB);
-        operatorFreezes.tend(cluster);
+        permits.returnPermit(name, permit.id(), JOB);
+        operatorFreezes.reconcileIfIdle(cluster);
         assertThat(operatorFreezes.find(name).orElseThrow().enforcedAt()).isPresent();
         guard.node(name, "10.0.0.1", true);
-        operatorFreezes.tend(cluster);
-        keeper.settleLeftovers(cluster);
+        operatorFreezes.reconcileIfIdle(cluster);
+        keeper.restoreLeftoverNodes(cluster);
         assertThat(guard.dropsPass(name)).isFalse();
 
         clock.forward(Duration.ofMinutes(61));
-        assertThat(permissions.of(name).allowed())
+        assertThat(permissions.permissionFor(name).allowed())
                 .as("the nodes still refuse drops")
                 .isFalse();
-        operatorFreezes.tend(cluster);
+        operatorFreezes.reconcileIfIdle(cluster);
         assertOriginalSettings();
     }
 
@@ -289,12 +289,12 @@ class SchemaFreezeTest {
     void anOperatorsFreezeOutlastsARunsFreeze() {
         freezes.advance(cluster, run, "rebuild");
         freezeForAnHour();
-        assertThat(permissions.of(name).reason()).contains("rebuild", "disk swap");
+        assertThat(permissions.permissionFor(name).reason()).contains("rebuild", "disk swap");
 
-        assertThat(freezes.release(cluster, run).isReached()).isTrue();
+        assertThat(freezes.release(cluster, run).isComplete()).isTrue();
         assertThat(guard.dropsPass(name)).isFalse();
 
-        assertThat(operatorFreezes.lift(cluster, OPERATOR)).isTrue();
+        assertThat(operatorFreezes.liftFreeze(cluster, OPERATOR)).isTrue();
         assertOriginalSettings();
     }
 
@@ -303,23 +303,23 @@ class SchemaFreezeTest {
         freezeForAnHour();
         assertThat(freezes.advance(cluster, run, "rebuild")).isInstanceOf(Enforced.class);
 
-        operatorFreezes.lift(cluster, OPERATOR);
+        operatorFreezes.liftFreeze(cluster, OPERATOR);
         assertThat(guard.dropsPass(name)).isFalse();
-        assertThat(permissions.of(name).allowed()).isFalse();
+        assertThat(permissions.permissionFor(name).allowed()).isFalse();
 
         freezes.release(cluster, run);
         assertOriginalSettings();
     }
 
     private OperatorFreeze freezeForAnHour() {
-        return operatorFreezes.set(cluster, "disk swap", clock.instant().plus(Duration.ofHours(1)), OPERATOR);
+        return operatorFreezes.setFreeze(cluster, "disk swap", clock.instant().plus(Duration.ofHours(1)), OPERATOR);
     }
 
     private void assertOriginalSettings() {
         assertThat(guard.setting(name, "10.0.0.1")).isEqualTo("true");
         assertThat(guard.setting(name, "10.0.0.3")).isEqualTo("false");
-        assertThat(permissions.of(name)).isEqualTo(SchemaPermission.ALLOWED);
-        assertThat(originals.of(name)).isEmpty();
+        assertThat(permissions.permissionFor(name)).isEqualTo(SchemaPermission.ALLOWED);
+        assertThat(originals.listByCluster(name)).isEmpty();
     }
 
     @Test
@@ -345,8 +345,8 @@ class SchemaFreezeTest {
         while (granted.size() < 20) {
             Thread.onSpinWait();
         }
-        freezes.request(name, run, "rebuild");
-        List<Permit> open = freezes.openPermits(name);
+        freezes.requestFreeze(name, run, "rebuild");
+        List<Permit> open = freezes.listOpenPermits(name);
         Instant acknowledged = clock.instant();
         FreezeProgress early = freezes.enforce(cluster, run);
         for (Future<?> job : jobs) {
@@ -358,7 +358,7 @@ class SchemaFreezeTest {
         assertThat(open).containsExactlyInAnyOrderElementsOf(granted);
         assertThat(early).isInstanceOf(WaitingForPermits.class);
         assertThat(guard.dropsPass(name)).isTrue();
-        granted.forEach(permit -> permits.giveBack(name, permit.id(), JOB));
+        granted.forEach(permit -> permits.returnPermit(name, permit.id(), JOB));
         assertThat(freezes.enforce(cluster, run)).isInstanceOf(Enforced.class);
     }
 

@@ -11,14 +11,14 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
-import io.convoy.hooks.delivery.AnswerReader;
+import io.convoy.hooks.delivery.WebhookAnswerParser;
 import io.convoy.hooks.delivery.Automation;
 import io.convoy.hooks.delivery.Automation.Answer;
 import io.convoy.hooks.delivery.Delivery;
 import io.convoy.hooks.delivery.DeliveryStore;
-import io.convoy.hooks.delivery.HookCaller;
+import io.convoy.hooks.delivery.HookDeliverer;
 import io.convoy.hooks.delivery.HookEvent;
-import io.convoy.hooks.delivery.HookPost;
+import io.convoy.hooks.delivery.HookSender;
 import io.convoy.hooks.delivery.HookReceiver;
 import io.convoy.hooks.delivery.WebhookAnswer;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -49,16 +49,16 @@ class EventCourierTest {
     SubscriberLedger book;
 
     @Inject
-    Backlogs backlogs;
+    SubscriberBacklogReader backlogs;
 
     @Inject
-    EventCourier courier;
+    EventSender courier;
 
     @Inject
-    HookCaller caller;
+    HookDeliverer caller;
 
     @Inject
-    HookPost post;
+    HookSender post;
 
     @Inject
     DeliveryStore log;
@@ -84,7 +84,7 @@ class EventCourierTest {
         subscription = new HookSubscription(
                 new SecretReference("file:" + url), List.of("run.*", "wave.paused"), Optional.empty());
         act("run.paused");
-        courier.deliver(subscription);
+        courier.deliverDueEvents(subscription);
     }
 
     @AfterEach
@@ -101,8 +101,8 @@ class EventCourierTest {
         act("wave.paused");
         act("step.done.last");
 
-        courier.deliver(subscription);
-        courier.deliver(subscription);
+        courier.deliverDueEvents(subscription);
+        courier.deliverDueEvents(subscription);
 
         assertThat(types())
                 .containsExactly("io.convoy.run.started", "io.convoy.wave.paused", "io.convoy.run.succeeded");
@@ -120,7 +120,7 @@ class EventCourierTest {
         audit.record(ANN, "run.started", cluster, Map.of("run", run.toString()));
         QuarkusTransaction.rollback();
 
-        courier.deliver(subscription);
+        courier.deliverDueEvents(subscription);
 
         assertThat(received()).isEmpty();
     }
@@ -131,8 +131,8 @@ class EventCourierTest {
         act("run.started");
         act("wave.paused");
 
-        courier.deliver(subscription);
-        courier.deliver(subscription);
+        courier.deliverDueEvents(subscription);
+        courier.deliverDueEvents(subscription);
 
         assertThat(types()).containsExactly("io.convoy.run.started");
         SubscriberReport behind = report();
@@ -141,8 +141,8 @@ class EventCourierTest {
         assertThat(behind.reason()).isEqualTo("it answered 500");
 
         status = 202;
-        clock.forward(Redelivery.FIRST.plusMillis(1));
-        courier.deliver(subscription);
+        clock.forward(RedeliveryPolicy.INITIAL_DELAY.plusMillis(1));
+        courier.deliverDueEvents(subscription);
 
         assertThat(types()).containsExactly("io.convoy.run.started", "io.convoy.run.started", "io.convoy.wave.paused");
         assertThat(id(1)).isEqualTo(id(0));
@@ -153,18 +153,18 @@ class EventCourierTest {
     @Test
     void anEventWhoseTellerDiedBeforeItsRecordIsToldAgainUnderTheSameId() {
         act("run.started");
-        SubscriberLedger.Claim claim = book.claim(subscription).orElseThrow();
-        caller.tell(subscription.receiver(), claim.events().get(0), AnswerReader::receipt);
+        SubscriberLedger.Claim claim = book.claimNextDelivery(subscription).orElseThrow();
+        caller.deliver(subscription.receiver(), claim.events().get(0), WebhookAnswerParser::parseAcknowledgement);
 
-        courier.deliver(subscription);
+        courier.deliverDueEvents(subscription);
         assertThat(received()).as("the other may still be at it").hasSize(1);
 
         clock.forward(Duration.ofMinutes(1));
-        courier.deliver(subscription);
+        courier.deliverDueEvents(subscription);
 
         assertThat(received()).hasSize(2);
         assertThat(id(1)).isEqualTo(id(0));
-        assertThat(book.settle(claim, new WebhookAnswer.Failed(Optional.empty(), "woke up late")))
+        assertThat(book.settleClaim(claim, new WebhookAnswer.Failed(Optional.empty(), "woke up late")))
                 .as("whoever was taken for dead changes nothing any more")
                 .isFalse();
         assertThat(report().backlog()).isZero();
@@ -174,30 +174,30 @@ class EventCourierTest {
     void aDeliveryWhoseRecordWasLostStandsOpenAndTheNextOneSaysThatItIsTheSecond() {
         HookEvent event = new HookEvent(
                 cluster, "io.convoy.test", cluster, Optional.empty(), Optional.of(run), Optional.empty(), Map.of());
-        HookCaller mortal = new HookCaller(post, new LogThatDies(), clock);
+        HookDeliverer mortal = new HookDeliverer(post, new LogThatDies(), clock);
 
-        assertThatThrownBy(() -> mortal.tell(subscription.receiver(), event, AnswerReader::receipt))
+        assertThatThrownBy(() -> mortal.deliver(subscription.receiver(), event, WebhookAnswerParser::parseAcknowledgement))
                 .isInstanceOf(IllegalStateException.class);
-        caller.tell(subscription.receiver(), event, AnswerReader::receipt);
+        caller.deliver(subscription.receiver(), event, WebhookAnswerParser::parseAcknowledgement);
 
         assertThat(automation.received()).hasSize(2);
-        List<Delivery> sent = log.ofRun(run, Long.MAX_VALUE, 10);
+        List<Delivery> sent = log.listByRun(run, Long.MAX_VALUE, 10);
         assertThat(sent).extracting(Delivery::attempt).containsExactly(2, 1);
-        assertThat(sent.get(1).end()).isEmpty();
-        assertThat(sent.get(0).end().orElseThrow().verdict()).isEqualTo(Delivery.Verdict.AGREED);
-        assertThat(log.ofRun(run, sent.get(0).number(), 10)).containsExactly(sent.get(1));
+        assertThat(sent.get(1).result()).isEmpty();
+        assertThat(sent.get(0).result().orElseThrow().verdict()).isEqualTo(Delivery.DeliveryVerdict.AGREED);
+        assertThat(log.listByRun(run, sent.get(0).number(), 10)).containsExactly(sent.get(1));
     }
 
     /** Its process ends between the answer and its record. */
     private final class LogThatDies extends DeliveryStore {
 
         @Override
-        public Delivery begin(HookReceiver receiver, HookEvent event, Instant now) {
-            return log.begin(receiver, event, now);
+        public Delivery recordStart(HookReceiver receiver, HookEvent event, Instant now) {
+            return log.recordStart(receiver, event, now);
         }
 
         @Override
-        public void end(Delivery begun, Delivery.End end) {
+        public void recordResult(Delivery begun, Delivery.DeliveryResult end) {
             throw new IllegalStateException("killed");
         }
     }
@@ -208,7 +208,7 @@ class EventCourierTest {
     }
 
     private SubscriberReport report() {
-        return backlogs.of(subscription);
+        return backlogs.createReport(subscription);
     }
 
     /** But for what other tests may have left behind in the audit log. */

@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Holds webhook subscriptions that a test adds and removes. The server's real monitor delivers their events. */
 @ApplicationScoped
-public class FakeSubscriptions implements HookSubscriptions {
+public class FakeSubscriptions implements SubscriptionSource {
 
     private final List<HookSubscription> standing = new CopyOnWriteArrayList<>();
 
@@ -19,7 +19,7 @@ public class FakeSubscriptions implements HookSubscriptions {
     }
 
     @Override
-    public List<HookSubscription> standing() {
+    public List<HookSubscription> listActive() {
         return List.copyOf(standing);
     }
 }

@@ -56,14 +56,14 @@ class SubscriptionTest {
         HookSubscription read = json.readValue(text, HookSubscription.class);
 
         assertThat(json.writeValueAsString(read)).isEqualTo(text);
-        assertThat(read.problems("/hooks/0")).extracting(Problem::pointer).containsExactly("/hooks/0/events/1");
+        assertThat(read.findProblems("/hooks/0")).extracting(Problem::pointer).containsExactly("/hooks/0/events/1");
     }
 
     @Test
     void everyEventHasAWordAndAnActThatBringsItAbout() {
-        assertThat(EventType.words()).contains("run.needs-attention", "run.rolled-back", "wave.paused");
-        assertThat(EventType.of("step.done.last")).containsExactly(EventType.STEP_DONE, EventType.RUN_SUCCEEDED);
-        assertThat(EventType.of("schema-freeze.requested")).isEmpty();
+        assertThat(EventType.listWireNames()).contains("run.needs-attention", "run.rolled-back", "wave.paused");
+        assertThat(EventType.forAuditAction("step.done.last")).containsExactly(EventType.STEP_DONE, EventType.RUN_SUCCEEDED);
+        assertThat(EventType.forAuditAction("schema-freeze.requested")).isEmpty();
     }
 
     private static List<HookSubscription> configured(Map<String, String> settings) {
@@ -73,6 +73,6 @@ class SubscriptionTest {
                 .withDefaultValues(settings)
                 .build()
                 .getConfigMapping(HooksConfig.class);
-        return new ConfiguredSubscriptions(config).standing();
+        return new ConfiguredSubscriptions(config).listActive();
     }
 }

@@ -8,7 +8,7 @@ import io.convoy.kafka.model.BrokerId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.PaymentsView;
 import io.convoy.kafka.model.Replicas;
-import io.convoy.nodestatus.Lifecycle;
+import io.convoy.nodestatus.NodeLifecycle;
 import io.convoy.nodestatus.ObservedNode;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ class BrokerDiagnosisTest {
     void aBrokerWhoseReplicasAreInSyncIsFullyAvailable() {
         ObservedNode seen = diagnosis(PaymentsView.partition(0, 1, 2, 3)).of(THIRD, "dc_old", Standing.PRESENT);
 
-        assertThat(seen.lifecycle()).isEqualTo(Lifecycle.RUNNING);
+        assertThat(seen.lifecycle()).isEqualTo(NodeLifecycle.RUNNING);
         assertThat(seen.fullyAvailable()).isTrue();
     }
 
@@ -42,7 +42,7 @@ class BrokerDiagnosisTest {
 
         assertThat(lags.fullyAvailable()).isFalse();
         assertThat(lags.reason()).isEqualTo("1 replica is not in sync");
-        assertThat(leaves.lifecycle()).isEqualTo(Lifecycle.LEAVING);
+        assertThat(leaves.lifecycle()).isEqualTo(NodeLifecycle.LEAVING);
         assertThat(leaves.operation()).isPresent();
     }
 
@@ -53,9 +53,9 @@ class BrokerDiagnosisTest {
         BrokerDiagnosis empty = new BrokerDiagnosis(
                 PaymentsView.with(PaymentsView.brokers().subList(0, 2), List.of(PaymentsView.partition(0, 1, 2))));
 
-        assertThat(missed.of(THIRD, "dc_old", Standing.PRESENT).lifecycle()).isEqualTo(Lifecycle.UNREACHABLE);
-        assertThat(empty.of(THIRD, "dc_old", Standing.PRESENT).lifecycle()).isEqualTo(Lifecycle.DELETED);
-        assertThat(empty.of(FOURTH, "dc_new", Standing.TO_COME).lifecycle()).isEqualTo(Lifecycle.PLANNED);
+        assertThat(missed.of(THIRD, "dc_old", Standing.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.UNREACHABLE);
+        assertThat(empty.of(THIRD, "dc_old", Standing.PRESENT).lifecycle()).isEqualTo(NodeLifecycle.DELETED);
+        assertThat(empty.of(FOURTH, "dc_new", Standing.TO_COME).lifecycle()).isEqualTo(NodeLifecycle.PLANNED);
     }
 
     private static PartitionState with(Replicas replicas) {

@@ -127,7 +127,7 @@ final class ScriptedClients implements ClientSampler {
 
     void waive(Outcome outcome) {
         StepObjections.listIn(outcome)
-                .forEach(objection -> Waiver.keep(notes, new Waiver(objection, "test", "test", now)));
+                .forEach(objection -> Waiver.save(notes, new Waiver(objection, "test", "test", now)));
     }
 
     static List<String> listNames(Outcome outcome) {

@@ -72,7 +72,7 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
 
     /** Accepts the named loss, as an operator's override does. */
     public void acceptLoss(String type, String name) {
-        Waiver.keep(notes, new Waiver(StepObjection.loss(type, name, ""), "test", "test", Instant.now()));
+        Waiver.save(notes, new Waiver(StepObjection.loss(type, name, ""), "test", "test", Instant.now()));
     }
 
     /** Deletes the step's nodes in the lab, and checks the guard before each poll of the provisioner. */

@@ -4,7 +4,7 @@ import io.convoy.execution.guard.DeletionGuard;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StepContext;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.guards.SimulatedKafka.Topic;
 import io.convoy.kafka.sharedcluster.SharedClusterMigration;
@@ -56,7 +56,7 @@ final class SharedClusterWorld extends KafkaWorld {
     }
 
     @Override
-    public Outcome advance(Step step, StepContext context, JsonMemory memory) {
+    public Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
         if (step instanceof ProvisionNodes provision) {
             kafka.up.addAll(listIds(provision.software(), provision.nodes()).stream()
                     .filter(newBrokers::contains)

@@ -2,7 +2,7 @@ package io.convoy.kafka.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.execution.latency.Latencies.Sample;
+import io.convoy.execution.latency.LatencyStore.LatencySample;
 import io.convoy.execution.run.ClientLatency;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ class MeasuredProducersTest {
                 .isEqualTo(risen);
     }
 
-    private static Sample sample(int p99Millis) {
-        return new Sample(Instant.EPOCH, new ClientLatency(Duration.ZERO, Duration.ofMillis(p99Millis), 100, 0));
+    private static LatencySample sample(int p99Millis) {
+        return new LatencySample(Instant.EPOCH, new ClientLatency(Duration.ZERO, Duration.ofMillis(p99Millis), 100, 0));
     }
 }

@@ -57,9 +57,9 @@ final class SimulatedLooks {
         if (!move.isSeenAgain(step, live)) {
             return false;
         }
-        MoveMemory known = memory.known().orElse(MoveMemory.NOTHING);
+        MoveMemory known = memory.get().orElse(MoveMemory.NOTHING);
         MovePace pace = known.pace().orElseGet(() -> MovePace.first(step.batch(), now));
-        memory.keep(known.with(pace.felt(
+        memory.set(known.with(pace.felt(
                 ProducerLatency.Felt.of(Duration.ZERO).longestStall(),
                 move.view().hasLaggingReplicas(),
                 step.batch(),

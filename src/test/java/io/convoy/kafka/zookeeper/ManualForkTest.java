@@ -9,7 +9,7 @@ import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepDriver;
 import io.convoy.execution.run.StepMemory;
-import io.convoy.execution.store.JsonMemory;
+import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnusedConnections;
@@ -120,12 +120,12 @@ class ManualForkTest {
 
     @Test
     void continuesWithTheMemoryOfAnEarlierRelease() {
-        memory = new JsonMemory(Optional.of("{\"servers\":[4]}"))
-                .as(Restarted.class)
+        memory = new JsonStepMemory(Optional.of("{\"servers\":[4]}"))
+                .deserialize(Restarted.class)
                 .orElseThrow();
 
         assertThat(advance(0)).isInstanceOf(Outcome.Waiting.class);
-        assertThat(memory.known()).contains(new Restarted(Set.of(4), Optional.empty(), Optional.of(START)));
+        assertThat(memory.get()).contains(new Restarted(Set.of(4), Optional.empty(), Optional.of(START)));
     }
 
     private static String instructions(Outcome outcome) {

@@ -147,7 +147,7 @@ class StepGuardTest {
     }
 
     private Optional<String> kept(ClusterName moving, UpcomingStep ahead) {
-        return inTransaction(() -> guard.withheld(run(moving, new RunState.Running(0)), ahead, clock.instant()));
+        return inTransaction(() -> guard.findWithholdReason(run(moving, new RunState.Running(0)), ahead, clock.instant()));
     }
 
     private static UpcomingStep next(Step step) {

@@ -9,7 +9,7 @@ import io.convoy.base.RunId;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
-import io.convoy.execution.store.RunReport.Status;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
@@ -33,7 +33,7 @@ class RunExplanationTest {
         Explanation why = explained(
                 new RunState.Waiting(0, Direction.FORWARD, NOW, "41 of 96 ranges"),
                 WORK,
-                Status.UNDER_WAY,
+                StepStatus.UNDER_WAY,
                 Optional.empty());
 
         assertThat(why.moving()).isTrue();
@@ -47,7 +47,7 @@ class RunExplanationTest {
         Explanation why = explained(
                 new RunState.Waiting(0, Direction.FORWARD, NOW, "closed"),
                 WORK,
-                Status.PENDING,
+                StepStatus.PENDING,
                 Optional.of(new WithholdReason.Closed(Duration.ZERO, Optional.of(NOW))));
 
         assertThat(why.moving()).isFalse();
@@ -60,7 +60,7 @@ class RunExplanationTest {
         Explanation why = explained(
                 new RunState.Waiting(0, Direction.FORWARD, NOW, "Waits for an answer: Ready?"),
                 SamplePlans.gate("020-gate", "Ready?"),
-                Status.UNDER_WAY,
+                StepStatus.UNDER_WAY,
                 Optional.empty());
 
         assertThat(why.moving()).isFalse();
@@ -84,7 +84,7 @@ class RunExplanationTest {
     }
 
     private static Explanation explained(
-            RunState state, PlannedStep step, Status status, Optional<WithholdReason> keeper) {
+            RunState state, PlannedStep step, StepStatus status, Optional<WithholdReason> keeper) {
         return RunExplanation.of(run(state), Optional.of(new StepReport(step, status, List.of())), keeper);
     }
 

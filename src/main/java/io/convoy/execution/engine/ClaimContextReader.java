@@ -1,0 +1,61 @@
+package io.convoy.execution.engine;
+
+import io.convoy.base.Refusal;
+import io.convoy.execution.run.Attempt;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState.Active;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.run.UpcomingStep;
+import io.convoy.execution.store.RunPlanSource;
+import io.convoy.execution.store.RunStore;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.PlannedStep;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the inputs of a {@link ClaimDecision} within the claim transaction. */
+final class ClaimContextReader {
+
+    private final RunStore store;
+    private final RunPlanSource plans;
+    private final RunPolicies policies;
+
+    ClaimContextReader(RunStore store, RunPlanSource plans, RunPolicies policies) {
+        this.store = store;
+        this.plans = plans;
+        this.policies = policies;
+    }
+
+    /**
+     * Reads the context for a run, or returns empty if its plan is unreadable. A missing plan causes an exception,
+     * unless an operator has requested a pause or rollback ({@code hasRequest}).
+     */
+    Optional<ClaimContext> read(Run run, boolean hasRequest, Instant now) {
+        return (hasRequest ? plans.findReadablePlan(run) : findReadablePlan(run)).map(plan -> buildContext(run, plan, now));
+    }
+
+    private Optional<ChangePlan> findReadablePlan(Run run) {
+        try {
+            return Optional.of(plans.requirePlan(run));
+        } catch (Refusal e) {
+            if (e.kind() == Refusal.Kind.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private ClaimContext buildContext(Run run, ChangePlan plan, Instant now) {
+        Active state = ClaimDecision.activeState(run);
+        PlannedStep plannedStep = plan.steps().get(state.step());
+        List<Attempt> previousAttempts = store.listAttempts(run.id(), plannedStep.id(), state.direction());
+        List<Attempt> forward = state.direction() == Direction.FORWARD
+                ? previousAttempts
+                : store.listAttempts(run.id(), plannedStep.id(), Direction.FORWARD);
+        boolean inProgress = !previousAttempts.isEmpty() && previousAttempts.get(previousAttempts.size() - 1).isOpen();
+        UpcomingStep upcomingStep = new UpcomingStep(plannedStep, state.direction(), inProgress, policies.estimateP90(plannedStep.expected()));
+        return new ClaimContext(
+                plan, upcomingStep, previousAttempts, !forward.isEmpty(), store.findUnreportedDrift(run.id()), policies.findWithholdReason(run, upcomingStep, now));
+    }
+}

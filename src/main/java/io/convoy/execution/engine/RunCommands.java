@@ -1,0 +1,104 @@
+package io.convoy.execution.engine;
+
+import io.convoy.base.Actor;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunRequest;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunStore;
+import io.convoy.execution.triggers.RunTriggers;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Applies operators' commands to a run. Each command updates the run, its trigger and the audit log in the caller's
+ * transaction.
+ */
+@ApplicationScoped
+public class RunCommands {
+
+    private final RunStore store;
+    private final RunTriggers triggers;
+    private final RunPolicies policies;
+    private final Clock clock;
+
+    public RunCommands(RunStore store, RunTriggers triggers, RunPolicies policies, Clock clock) {
+        this.store = store;
+        this.triggers = triggers;
+        this.policies = policies;
+        this.clock = clock;
+    }
+
+    void registerNewRun(Run run, Instant now) {
+        policies.recordAudit(
+                run.startedBy(),
+                "run.created",
+                run,
+                Map.of("planDigest", run.planDigest().value()));
+        triggers.schedule(run.id(), now);
+    }
+
+    Run changeState(Run run, RunState nextState, Actor actor) {
+        return changeState(run, nextState, nextState.reason(), actor);
+    }
+
+    private Run changeState(Run run, RunState nextState, String reason, Actor actor) {
+        Run updatedRun = store.writeState(run, nextState, clock.instant());
+        policies.recordAudit(actor, "run." + nextState.word().toLowerCase(Locale.ROOT), run, reason);
+        return updatedRun;
+    }
+
+    /** Continues a stopped run on an operator's command, which also accepts the drift reported so far. */
+    Run continueRun(Run run, RunState nextState, String reason, Actor actor) {
+        triggers.schedule(run.id(), clock.instant());
+        policies.acceptReportedDrift(run, actor);
+        return changeState(run, nextState, reason, actor);
+    }
+
+    void submitRequest(Run run, RunRequest request, String reason) {
+        triggers.wakeUp(run.id());
+        store.saveRequest(run.id(), request);
+        policies.recordAudit(
+                request.actor(),
+                "run.asked-to-" + request.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                run,
+                reason);
+    }
+
+    /**
+     * Serialises the caller with the run's polls and with other operators, and then reads the run. The run is polled
+     * soon afterwards.
+     */
+    Run lockAndRead(RunId id) {
+        if (store.count("id", id.value()) == 0) {
+            throw Refusal.notFound("There is no run " + id);
+        }
+        triggers.wakeUp(id);
+        return store.findRun(id).orElseThrow();
+    }
+
+    /** Records an operator's decision about the current step, and continues the run if it is stopped. */
+    Run recordDecision(Run run, String action, Map<String, ?> details, Actor actor) {
+        policies.recordAudit(actor, action, run, details);
+        return run.state() instanceof RunState.Active state && !state.isDriven() ? continueRun(run, state.resume(), "", actor) : run;
+    }
+
+    /** Ends the run immediately. The outcome of a poll that is in progress is rejected because of its stale epoch. */
+    Run abandon(Run run, String reason, List<String> leftovers, Actor actor) {
+        triggers.remove(run.id());
+        Run abandonedRun = store.writeState(run, new RunState.Abandoned("Abandoned by " + actor + ": " + reason), clock.instant());
+        policies.recordAudit(actor, "run.abandoned", run, Map.of("reason", reason, "left", leftovers));
+        return abandonedRun;
+    }
+
+    void recordConfirmation(Run run, StepId step, String comment, Actor actor) {
+        policies.recordAudit(actor, "step.confirmed", run, Map.of("step", step.value(), "comment", comment));
+        triggers.wakeUp(run.id());
+    }
+}

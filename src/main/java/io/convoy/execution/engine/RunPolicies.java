@@ -1,0 +1,105 @@
+package io.convoy.execution.engine;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.RetryPolicy;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.StartPermission;
+import io.convoy.execution.run.UpcomingStep;
+import io.convoy.execution.store.DriftStore;
+import io.convoy.plan.model.ChangePlan;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Bundles the collaborators that a run's state changes need: start permissions, the retry policy, drift reporting,
+ * success listeners and the audit log.
+ */
+@Singleton
+public class RunPolicies {
+
+    private final Instance<StartPermission> permissions;
+    private final Instance<SuccessListener> successListeners;
+    private final AdmissionLocks admissionLocks;
+    private final AuditLog audit;
+    private final ExecutionSettings settings;
+    private final DriftStore driftStore;
+
+    RunPolicies(
+            Instance<StartPermission> permissions,
+            Instance<SuccessListener> successListeners,
+            AdmissionLocks admissionLocks,
+            AuditLog audit,
+            ExecutionSettings settings,
+            DriftStore driftStore) {
+        this.permissions = permissions;
+        this.successListeners = successListeners;
+        this.admissionLocks = admissionLocks;
+        this.audit = audit;
+        this.settings = settings;
+        this.driftStore = driftStore;
+    }
+
+    Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
+        admissionLocks.lockRulesForRead();
+        return permissions.stream()
+                .flatMap(permission -> permission.findWithholdReason(run, upcomingStep, now).stream())
+                .findFirst();
+    }
+
+    /**
+     * Returns the duration that the start permissions assume for an uninterruptible step with the given expected
+     * duration.
+     */
+    Duration estimateP90(Duration expected) {
+        return permissions.stream()
+                .map(permission -> permission.estimateP90(expected))
+                .max(Comparator.naturalOrder())
+                .orElse(expected);
+    }
+
+    void announceSuccess(Run run, ChangePlan plan) {
+        successListeners.forEach(listener -> listener.onSuccess(run, plan));
+    }
+
+    RetryPolicy retryPolicy() {
+        return settings.retryPolicy();
+    }
+
+    /** Marks drift as reported and writes it to the audit log, so that it is reported only once. */
+    void reportDrift(Run run, List<Difference> differences) {
+        driftStore.markReported(run.id(), differences);
+        recordAudit(Actor.CONVOY, "cluster.changed", run, Map.of("differences", describeAll(differences)));
+    }
+
+    /**
+     * Accepts all drift reported so far. An operator who continues a run thereby accepts the cluster's reported state.
+     */
+    void acceptReportedDrift(Run run, Actor actor) {
+        driftStore.findDriftState(run.id()).filter(driftState -> !driftState.reported().isEmpty()).ifPresent(driftState -> {
+            driftStore.saveAcceptedDrift(run.id(), driftState.acceptedAndReported());
+            recordAudit(actor, "cluster.change-accepted", run, Map.of("differences", describeAll(driftState.reported())));
+        });
+    }
+
+    private static List<String> describeAll(List<Difference> differences) {
+        return differences.stream().map(Difference::toString).toList();
+    }
+
+    void recordAudit(Actor actor, String action, Run run, String reason) {
+        recordAudit(actor, action, run, Map.of("reason", reason));
+    }
+
+    void recordAudit(Actor actor, String action, Run run, Map<String, ?> details) {
+        Map<String, Object> allDetails = new java.util.TreeMap<>(details);
+        allDetails.put("run", run.id().toString());
+        audit.record(actor, action, run.cluster().value(), allDetails);
+    }
+}

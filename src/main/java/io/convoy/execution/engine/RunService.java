@@ -1,0 +1,270 @@
+package io.convoy.execution.engine;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Digest;
+import io.convoy.base.Refusal;
+import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.RollbackPolicy;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunRequest;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.run.RunState.Active;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.store.ConfirmationStore;
+import io.convoy.execution.store.RunPlanSource;
+import io.convoy.execution.store.RunReport;
+import io.convoy.execution.store.RunStore;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Starts, queries and controls runs on behalf of operators and admission. */
+@ApplicationScoped
+public class RunService {
+
+    private final RunStore store;
+    private final ConfirmationStore confirmations;
+    private final RunPlanSource plans;
+    private final RunCommands commands;
+    private final Clock clock;
+
+    public RunService(RunStore store, ConfirmationStore confirmations, RunPlanSource plans, RunCommands commands, Clock clock) {
+        this.store = store;
+        this.confirmations = confirmations;
+        this.plans = plans;
+        this.commands = commands;
+        this.clock = clock;
+    }
+
+    /** Starts a run in the caller's transaction. A cluster can have only one active run. */
+    @Transactional
+    public Run start(ClusterName cluster, String wave, int planRevision, Digest planDigest, Actor actor) {
+        store.findActiveRun(cluster).ifPresent(activeRun -> {
+            throw Refusal.conflict("Cluster " + cluster + " is already in run " + activeRun.id());
+        });
+        var now = clock.instant();
+        Run run = new Run(
+                RunId.random(), cluster, wave, planRevision, planDigest, new RunState.Pending(), 0, now, now, actor);
+        store.insert(run);
+        commands.registerNewRun(run, now);
+        return run;
+    }
+
+    @Transactional
+    public Optional<Run> find(RunId id) {
+        return store.findRun(id);
+    }
+
+    /** Returns all runs, newest first. */
+    @Transactional
+    public List<Run> listAll() {
+        return store.listRuns();
+    }
+
+    /** Returns the most recent successful runs, newest first. */
+    @Transactional
+    public List<Run> listSucceeded(int limit) {
+        return store.listSucceededRuns(limit);
+    }
+
+    /** Returns the latest run of each cluster. */
+    @Transactional
+    public Map<ClusterName, Run> latestByCluster() {
+        return store.latestRunsByCluster();
+    }
+
+    @Transactional
+    public Optional<Run> findLatest(ClusterName cluster) {
+        return store.findLatestRun(cluster);
+    }
+
+    /** Returns whether the run has started or completed its plan's point of no return. */
+    @Transactional
+    public boolean hasPassedPointOfNoReturn(Run run) {
+        if (!(run.state() instanceof Active state)) {
+            return false;
+        }
+        // A run with an unreadable plan counts as past that point, so that a limit is never exceeded.
+        return plans.findReadablePlan(run).map(plan -> hasPassedPointOfNoReturn(run, plan, state)).orElse(true);
+    }
+
+    private boolean hasPassedPointOfNoReturn(Run run, ChangePlan plan, Active state) {
+        return plan.pointOfNoReturn()
+                .filter(pointOfNoReturn -> !RollbackPolicy.canRollBack(plan, state)
+                        || !store.listAttempts(run.id(), pointOfNoReturn, Direction.FORWARD).isEmpty())
+                .isPresent();
+    }
+
+    /** Returns whether the run's current step asks an operator for an answer. */
+    @Transactional
+    public boolean isAwaitingAnswer(Run run) {
+        return run.state() instanceof Active state
+                && plans.findReadablePlan(run)
+                        .flatMap(plan -> state.direction().selectStep(plan.steps().get(state.step())))
+                        .filter(Step::waitsForOperator)
+                        .isPresent();
+    }
+
+    /** Returns the action that the run's current step needs from the operator, if any. */
+    @Transactional
+    public Optional<OperatorRequest> findRequest(Run run) {
+        return run.state() instanceof Active state
+                ? plans.findReadablePlan(run)
+                        .flatMap(plan ->
+                                findRequest(run, plan.steps().get(state.step()).id(), state.direction()))
+                : Optional.empty();
+    }
+
+    private Optional<OperatorRequest> findRequest(Run run, StepId step, Direction direction) {
+        return store.listAttempts(run.id(), step, direction).stream()
+                .flatMap(attempt -> attempt.findRequest(run.state()).stream())
+                .findFirst();
+    }
+
+    /** Returns a counter that increases with every write to any run. */
+    @Transactional
+    public long changeCounter() {
+        return store.sumEpochs();
+    }
+
+    @Transactional
+    public List<Run> listActive() {
+        return store.listActiveRuns();
+    }
+
+    /** Returns a run with all its steps and attempts. */
+    @Transactional
+    public RunReport createReport(RunId id) {
+        Run run = requireRun(id);
+        return RunReport.of(run, plans.requirePlan(run), store.listAttempts(id));
+    }
+
+    /** Returns the run's planned steps, or an empty list if its plan cannot be read. */
+    @Transactional
+    public List<RunReport.StepReport> listSteps(Run run) {
+        return plans.findReadablePlan(run)
+                .map(plan -> RunReport.of(run, plan, store.listAttempts(run.id())).steps())
+                .orElse(List.of());
+    }
+
+    /** Returns the cluster's runs, newest first. */
+    @Transactional
+    public List<Run> listByCluster(ClusterName cluster) {
+        return store.listRunsOf(cluster);
+    }
+
+    @Transactional
+    public Run pause(RunId id, Actor actor) {
+        return pause(id, "", actor);
+    }
+
+    /** Stops the run at its next safe point. A run that is already paused is left unchanged. */
+    @Transactional
+    public Run pause(RunId id, String reason, Actor actor) {
+        Run run = requireRun(id);
+        if (run.state() instanceof RunState.NeedsAttention state) {
+            return commands.changeState(run, state.paused("Paused by " + actor + (reason.isEmpty() ? "" : ": " + reason)), actor);
+        }
+        if (run.state().isDriven()) {
+            commands.submitRequest(run, new RunRequest(RunRequest.Kind.PAUSE, actor), reason);
+        }
+        requireNotFinal(run, "paused");
+        return run;
+    }
+
+    @Transactional
+    public Run resume(RunId id, Actor actor) {
+        return resume(id, "", actor);
+    }
+
+    @Transactional
+    public Run resume(RunId id, String reason, Actor actor) {
+        Run run = requireRun(id);
+        if (run.state() instanceof RunState.Paused paused) {
+            return commands.continueRun(run, paused.resume(), reason, actor);
+        }
+        throw Refusal.conflict("Run " + id + " is " + run.state().word() + ", not PAUSED: there is nothing to resume");
+    }
+
+    @Transactional
+    public Run retry(RunId id, Actor actor) {
+        return retry(id, "", actor);
+    }
+
+    @Transactional
+    public Run retry(RunId id, String reason, Actor actor) {
+        Run run = requireRun(id);
+        if (run.state() instanceof RunState.NeedsAttention state) {
+            return commands.continueRun(run, state.resume(), reason, actor);
+        }
+        throw Refusal.conflict(
+                "Run " + id + " is " + run.state().word() + ", not NEEDS_ATTENTION: there is nothing to retry");
+    }
+
+    @Transactional
+    public Run rollBack(RunId id, Actor actor) {
+        return rollBack(id, "", actor);
+    }
+
+    /** Starts a rollback. The request is rejected once the run has passed its point of no return. */
+    @Transactional
+    public Run rollBack(RunId id, String reason, Actor actor) {
+        Run run = requireRun(id);
+        requireNotFinal(run, "rolled back");
+        if (run.state() instanceof Active state && !RollbackPolicy.canRollBack(plans.requirePlan(run), state)) {
+            throw Refusal.conflict("Run " + id
+                    + " has passed the point of no return and cannot be rolled back. Fix the problem and" + " retry");
+        }
+        if (run.state().isDriven()) {
+            commands.submitRequest(run, new RunRequest(RunRequest.Kind.ROLL_BACK, actor), reason);
+            return run;
+        }
+        return commands.continueRun(run, ((Active) run.state()).rollBack(), reason, actor);
+    }
+
+    /** Answers the gate of a step or, during a rollback, of its undo step. */
+    @Transactional
+    public void confirmStep(RunId id, StepId step, String comment, Actor actor) {
+        Run run = requireRun(id);
+        requireNotFinal(run, "confirmed");
+        Direction direction = run.state().currentDirection();
+        Optional<Step> answerableStep = direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
+        // A deletion cannot be confirmed in advance, only while the step asks for it.
+        boolean awaitsConfirmation = findRequest(run, step, direction)
+                .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
+                .isPresent();
+        if (answerableStep.isEmpty() && !awaitsConfirmation) {
+            throw Refusal.conflict("Step " + step + " does not ask for an answer"
+                    + (direction == Direction.BACK ? " during the rollback" : ""));
+        }
+        confirmations.confirm(new ConfirmationStore.GateId(id, step, direction), comment, actor, clock.instant());
+        commands.recordConfirmation(run, step, comment, actor);
+    }
+
+    private PlannedStep requireStep(Run run, StepId step) {
+        return plans.requirePlan(run).steps().stream()
+                .filter(plannedStep -> plannedStep.id().equals(step))
+                .findFirst()
+                .orElseThrow(() -> Refusal.notFound("Run " + run.id() + " has no step " + step));
+    }
+
+    private Run requireRun(RunId id) {
+        return store.findRun(id).orElseThrow(() -> Refusal.notFound("There is no run " + id));
+    }
+
+    private static void requireNotFinal(Run run, String action) {
+        if (run.state().isFinal()) {
+            throw Refusal.conflict(
+                    "Run " + run.id() + " has ended (" + run.state().word() + ") and cannot be " + action);
+        }
+    }
+}

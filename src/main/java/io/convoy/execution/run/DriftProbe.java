@@ -1,0 +1,19 @@
+package io.convoy.execution.run;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.ChangePlan;
+import java.util.List;
+
+/** Detects drift: changes that were made to a cluster outside its run. */
+public interface DriftProbe {
+
+    /** Returns whether this probe can derive the expected cluster state from the plan. */
+    boolean watches(ChangePlan plan);
+
+    /**
+     * Returns the differences between the cluster and the state that the completed steps should have produced. Possible
+     * effects of the current step and nodes that are down do not count. Throws an exception if the cluster cannot be
+     * read.
+     */
+    List<Difference> differences(Cluster cluster, Position position);
+}

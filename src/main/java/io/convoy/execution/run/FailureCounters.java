@@ -1,0 +1,68 @@
+package io.convoy.execution.run;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * Counts a step's failures since it last made progress.
+ *
+ * <ol>
+ * <li>A failed poll says nothing about the step, which continues on the cluster. Failed polls are counted until one
+ * succeeds.
+ * <li>Failed attempts are counted as long as they fail at the same point. A step has progressed if its fraction is
+ * higher than at any earlier failure or, if progress is not measured, if its step memory has changed.
+ * </ol>
+ *
+ * @param looks the number of consecutive failed polls
+ * @param attempts the number of consecutive attempts that failed at the same point
+ * @param furthest the highest progress fraction at which an attempt has failed
+ * @param memory the digest of the step memory when the last attempt failed
+ * @param begun when the first failed attempt started
+ */
+public record FailureCounters(int looks, int attempts, OptionalDouble furthest, String memory, Optional<Instant> begun) {
+
+    public static final FailureCounters NONE = new FailureCounters(0, 0, OptionalDouble.empty(), "", Optional.empty());
+
+    public FailureCounters withFailedPoll() {
+        return new FailureCounters(looks + 1, attempts, furthest, memory, begun);
+    }
+
+    /**
+     * Restarts the clock of the step's time limit, because time spent waiting for the operator does not count against
+     * it.
+     */
+    public FailureCounters restartClock(Instant now) {
+        return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now));
+    }
+
+    FailureCounters withSuccessfulPoll() {
+        return new FailureCounters(0, attempts, furthest, memory, begun);
+    }
+
+    public FailureCounters withFailedAttempt(OptionalDouble fraction, String memoryDigest, Instant attemptStart) {
+        return new FailureCounters(
+                0,
+                hasProgressed(fraction, memoryDigest) ? 1 : attempts + 1,
+                exceedsFurthest(fraction) ? fraction : furthest,
+                memoryDigest,
+                Optional.of(begun.orElse(attemptStart)));
+    }
+
+    /**
+     * Returns the instant from which the step's time limit is counted. If progress is not measured, all attempts share
+     * one limit.
+     */
+    public Instant timeLimitStart(Instant attemptStart) {
+        return furthest.isPresent() ? attemptStart : begun.orElse(attemptStart);
+    }
+
+    private boolean hasProgressed(OptionalDouble fraction, String memoryDigest) {
+        boolean isMeasured = fraction.isPresent() || furthest.isPresent();
+        return isMeasured ? exceedsFurthest(fraction) : !memoryDigest.equals(memory);
+    }
+
+    private boolean exceedsFurthest(OptionalDouble fraction) {
+        return fraction.orElse(0) > furthest.orElse(0);
+    }
+}

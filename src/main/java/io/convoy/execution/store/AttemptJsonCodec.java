@@ -1,0 +1,62 @@
+package io.convoy.execution.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.convoy.execution.run.Progress;
+import io.convoy.execution.run.FailureCounters;
+import jakarta.inject.Singleton;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the parts of an attempt that are stored in JSON columns. */
+@Singleton
+class AttemptJsonCodec {
+
+    private final ObjectMapper mapper;
+
+    AttemptJsonCodec(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    String writeNotes(List<String> notes) {
+        return write(notes);
+    }
+
+    List<String> readNotes(String text) {
+        return read(text, new TypeReference<>() {});
+    }
+
+    String writeProgress(Progress progress) {
+        return write(progress);
+    }
+
+    Progress readProgress(String text) {
+        return read(text, new TypeReference<>() {});
+    }
+
+    @Nullable
+    String writeFailureCounters(FailureCounters counters) {
+        return counters.equals(FailureCounters.NONE) ? null : write(counters);
+    }
+
+    FailureCounters readFailureCounters(@Nullable String text) {
+        return text == null ? FailureCounters.NONE : read(text, new TypeReference<>() {});
+    }
+
+    private String write(Object value) {
+        try {
+            return mapper.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("Strings and numbers can always be written as JSON", e);
+        }
+    }
+
+    private <T> T read(String text, TypeReference<T> type) {
+        try {
+            return mapper.readValue(text, type);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("The database holds an attempt that is not in Convoy's form", e);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.convoy.execution.watch;
+
+import io.convoy.base.RunId;
+import io.convoy.execution.run.Difference;
+import io.convoy.execution.run.Position;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.store.RunPlanSource;
+import io.convoy.execution.store.RunStore;
+import io.convoy.execution.store.DriftStore;
+import io.convoy.execution.triggers.RunTriggers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs the transactions around each drift check: one claims the check and one stores its result.
+ *
+ * <p>A difference counts only if two consecutive checks find it, which filters out nodes with stale metadata. A result
+ * is discarded if the run advanced during the check. Confirmed drift is stored for the run's next poll, which reports
+ * it.
+ */
+@ApplicationScoped
+class DriftLedger {
+
+    private final RunStore store;
+    private final DriftStore driftStore;
+    private final RunPlanSource plans;
+    private final RunTriggers triggers;
+    private final DriftCheckSettings settings;
+
+    DriftLedger(RunStore store, DriftStore driftStore, RunPlanSource plans, RunTriggers triggers, DriftCheckSettings settings) {
+        this.store = store;
+        this.driftStore = driftStore;
+        this.plans = plans;
+        this.triggers = triggers;
+        this.settings = settings;
+    }
+
+    /** Claims up to {@code limit} runs whose drift check is due. */
+    @Transactional
+    List<RunId> claimDueRuns(int limit, Instant now) {
+        return driftStore.claimDueRuns(now, now.plus(settings.again()), now.plus(settings.every()), limit);
+    }
+
+    /** Returns the run and its position, or empty if the run is no longer being polled or its plan is unreadable. */
+    @Transactional
+    Optional<WatchedRun> findWatchedRun(RunId id) {
+        return store.findRun(id).filter(run -> run.state().isDriven()).flatMap(run -> plans.findReadablePlan(run)
+                .map(plan -> new WatchedRun(run, Position.of(run, plan))));
+    }
+
+    /** Returns the differences that no operator has accepted. */
+    @Transactional
+    List<Difference> filterUnaccepted(RunId run, List<Difference> differences) {
+        return driftStore.findDriftState(run).map(driftState -> removeAccepted(differences, driftState)).orElse(differences);
+    }
+
+    private static List<Difference> removeAccepted(List<Difference> differences, DriftStore.DriftState driftState) {
+        return differences.stream()
+                .filter(difference -> !difference.isAmong(driftState.accepted()))
+                .toList();
+    }
+
+    @Transactional
+    void disableChecks(RunId run) {
+        driftStore.disableChecks(run);
+    }
+
+    /** Stores the differences that were found while the run was at the given position. */
+    @Transactional
+    void recordResult(WatchedRun watchedRun, List<Difference> differences, Instant now) {
+        RunId id = watchedRun.run().id();
+        boolean hasAdvanced = findWatchedRun(id)
+                .filter(current -> current.position().isSameAs(watchedRun.position()))
+                .isEmpty();
+        // Read the drift after the run, so that it includes everything accepted before the run continued.
+        DriftStore.DriftState driftState = driftStore.findDriftState(id).orElseThrow();
+        if (hasAdvanced) {
+            driftStore.saveObservedDrift(id, driftState.observed(), now.plus(settings.again()));
+            return;
+        }
+        List<Difference> unaccepted = removeAccepted(differences, driftState);
+        List<Difference> confirmed = unaccepted.stream()
+                .filter(difference -> difference.isAmong(driftState.observed()))
+                .toList();
+        if (!confirmed.isEmpty()) {
+            // The run's row is locked before anything is written, as in a claim.
+            triggers.wakeUp(id);
+        }
+        boolean hasUnconfirmed = confirmed.size() < unaccepted.size();
+        driftStore.saveUnreportedDrift(id, watchedRun.position(), confirmed);
+        driftStore.saveObservedDrift(id, unaccepted, now.plus(hasUnconfirmed ? settings.again() : settings.every()));
+    }
+
+    /** A run whose cluster is checked for drift, with its position when the check started. */
+    record WatchedRun(Run run, Position position) {}
+}

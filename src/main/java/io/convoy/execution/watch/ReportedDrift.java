@@ -1,0 +1,31 @@
+package io.convoy.execution.watch;
+
+import io.convoy.base.RunId;
+import io.convoy.execution.run.Difference;
+import io.convoy.execution.store.DriftStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.util.List;
+
+/** Lists the drift that a run has reported to the operator. */
+@ApplicationScoped
+public class ReportedDrift {
+
+    private final DriftStore driftStore;
+
+    ReportedDrift(DriftStore driftStore) {
+        this.driftStore = driftStore;
+    }
+
+    /** A reported {@link Difference}, and whether an operator has accepted it by continuing the run. */
+    public record ToldChange(String subject, String expected, String found, boolean accepted) {}
+
+    @Transactional
+    public List<ToldChange> listByRun(RunId run) {
+        return driftStore.findDriftState(run).stream()
+                .flatMap(driftState -> driftState.acceptedAndReported().stream()
+                        .map(difference -> new ToldChange(
+                                difference.subject(), difference.expected(), difference.found(), difference.isAmong(driftState.accepted()))))
+                .toList();
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.hooks.delivery;
+
+import io.convoy.base.SecretReference;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the secret references in the webhook configuration. */
+public final class ConfiguredSecretReferences {
+
+    private ConfiguredSecretReferences() {}
+
+    /**
+     * Returns all references in the server's own configuration. These may be read regardless of the restrictions in
+     * {@code convoy.secrets}.
+     */
+    static Set<SecretReference> listAll(HooksConfig config) {
+        Stream<String> subscriberReferences = config.subscribers().stream()
+                .flatMap(subscriber -> Stream.concat(Stream.of(subscriber.url()), subscriber.secret().stream()));
+        return Stream.concat(config.secret().stream(), subscriberReferences)
+                .filter(SecretReference::isValid)
+                .map(SecretReference::new)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Parses a reference. The error for an invalid one names the property but not its value, which might be the secret
+     * itself.
+     */
+    public static SecretReference parse(String propertyName, String text) {
+        if (!SecretReference.isValid(text)) {
+            throw new IllegalStateException(
+                    propertyName + " is not a reference to a secret: write env:NAME or file:/path, never the secret itself");
+        }
+        return new SecretReference(text);
+    }
+}

@@ -1,0 +1,107 @@
+package io.convoy.hooks.delivery;
+
+import io.convoy.base.SecretReference;
+import io.convoy.hooks.delivery.HookReply.NoResponse;
+import io.convoy.inventory.discovery.AddressRange;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+
+/**
+ * Sends one event as a signed POST request. It follows no redirects, waits at most {@code convoy.hooks.webhook-timeout}
+ * and reads at most {@link HookClient#MAX_BODY_BYTES} bytes. Its error messages never include the URL, which may
+ * contain a token.
+ */
+@Startup
+@ApplicationScoped
+public class HookSender {
+
+    private final HooksConfig config;
+    private final Clock clock;
+    private final Optional<SecretReference> defaultSecret;
+    private final Set<SecretReference> configuredReferences;
+    private final HookClient client;
+
+    HookSender(HooksConfig config, Clock clock) {
+        this.config = config;
+        this.clock = clock;
+        this.defaultSecret = config.secret().map(text -> ConfiguredSecretReferences.parse("convoy.hooks.secret", text));
+        this.configuredReferences = ConfiguredSecretReferences.listAll(config);
+        RestrictedDnsResolver resolver = new RestrictedDnsResolver(
+                config.addresses().stream()
+                        .flatMap(List::stream)
+                        .map(AddressRange::parse)
+                        .toList(),
+                config.loopback());
+        this.client = new HookClient(resolver, config.webhookTimeout());
+    }
+
+    /** Lists the receiver's references that this server may not read. */
+    public List<SecretReference> listForbiddenReferences(HookReceiver receiver) {
+        return Stream.concat(Stream.of(receiver.url()), receiver.secret().stream())
+                .filter(reference -> !configuredReferences.contains(reference) && !reference.isAllowed())
+                .toList();
+    }
+
+    HookReply send(HookReceiver receiver, HookEvent event) {
+        try {
+            return client.send(buildRequest(receiver, event, System.getenv()));
+        } catch (IllegalStateException e) {
+            return new NoResponse(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private HttpPost buildRequest(HookReceiver receiver, HookEvent event, Map<String, String> environment) {
+        byte[] body = CloudEventWriter.write(event, config.source());
+        Instant now = clock.instant();
+        SigningKeys keys = loadSigningKeys(receiver, environment);
+        HttpPost request = new HttpPost(parseHttpUrl(readSecret(receiver.url(), environment))
+                .orElseThrow(
+                        () -> new IllegalStateException(receiver.url() + " does not hold a URL of http or https")));
+        request.setEntity(new ByteArrayEntity(body, ContentType.create(CloudEventWriter.MEDIA_TYPE)));
+        request.setHeader("webhook-id", event.id());
+        request.setHeader("webhook-timestamp", now.getEpochSecond());
+        if (!keys.isEmpty()) {
+            request.setHeader("webhook-signature", keys.sign(event.id(), now, body));
+        }
+        return request;
+    }
+
+    private static Optional<URI> parseHttpUrl(String text) {
+        try {
+            return Optional.of(new URI(text))
+                    .filter(url -> url.getHost() != null && url.getPort() <= 0xffff && text.matches("(?i)https?:.*"));
+        } catch (URISyntaxException e) {
+            // The exception is dropped because its message would reveal the URL.
+            return Optional.empty();
+        }
+    }
+
+    private SigningKeys loadSigningKeys(HookReceiver receiver, Map<String, String> environment) {
+        return receiver.secret()
+                .or(() -> defaultSecret)
+                .map(reference -> {
+                    try {
+                        return SigningKeys.parse(readSecret(reference, environment));
+                    } catch (IllegalArgumentException e) {
+                        throw new IllegalStateException(reference + " does not hold a signing key: " + e.getMessage());
+                    }
+                })
+                .orElse(SigningKeys.NONE);
+    }
+
+    private String readSecret(SecretReference reference, Map<String, String> environment) {
+        return configuredReferences.contains(reference) ? reference.readAsConfigured(environment) : reference.read(environment);
+    }
+}

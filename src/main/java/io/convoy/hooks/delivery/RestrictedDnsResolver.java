@@ -1,0 +1,50 @@
+package io.convoy.hooks.delivery;
+
+import io.convoy.inventory.discovery.AddressRange;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.hc.client5.http.DnsResolver;
+
+/**
+ * A DNS resolver that restricts the addresses to which webhooks are sent. A URL comes from one of the server's secrets,
+ * but the owner of its host name can point that name anywhere. Cloud metadata addresses are therefore rejected, and so
+ * is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, exactly the listed ranges are allowed.
+ */
+record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoopback) implements DnsResolver {
+
+    /**
+     * Resolves a host. The connection uses the returned addresses without resolving the name again.
+     *
+     * @throws IllegalStateException if any address is not allowed; the message does not contain the host
+     */
+    @Override
+    public InetAddress[] resolve(String host) {
+        try {
+            InetAddress[] addresses = InetAddress.getAllByName(host);
+            if (!Arrays.stream(addresses).allMatch(this::isAllowed)) {
+                throw new IllegalStateException("not sent: its URL leads to an address that convoy.hooks.addresses or"
+                        + " convoy.hooks.loopback does not allow, or that is never allowed (see docs/security.md)");
+            }
+            return addresses;
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("no answer: the host of its URL has no address");
+        }
+    }
+
+    @Override
+    public String resolveCanonicalHostname(String host) {
+        return host;
+    }
+
+    boolean isAllowed(InetAddress address) {
+        return allowedRanges.isEmpty()
+                ? !AddressRange.mayBeMetadataService(address) && (allowLoopback || !address.isLoopbackAddress())
+                : isInAnyRange(allowedRanges, address);
+    }
+
+    private static boolean isInAnyRange(List<AddressRange> allowedRanges, InetAddress address) {
+        return allowedRanges.stream().anyMatch(range -> range.contains(address));
+    }
+}

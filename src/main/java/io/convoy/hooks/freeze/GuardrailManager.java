@@ -1,0 +1,84 @@
+package io.convoy.hooks.freeze;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.RunId;
+import io.convoy.hooks.freeze.NodeGuardrails.GuardrailSetting;
+import io.convoy.inventory.model.Cluster;
+import io.quarkus.arc.All;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+
+/**
+ * Sets and restores the guardrails on a cluster's nodes, and stores their original values. Callers must hold the
+ * cluster's node lock.
+ */
+@ApplicationScoped
+class GuardrailManager {
+
+    private final List<SchemaGuard> guards;
+    private final OriginalGuardrailStore originals;
+
+    GuardrailManager(@All List<SchemaGuard> guards, OriginalGuardrailStore originals) {
+        this.guards = guards;
+        this.originals = originals;
+    }
+
+    List<GuardrailSetting> listOriginals(ClusterName cluster) {
+        return originals.listByCluster(cluster);
+    }
+
+    boolean canGuard(Cluster cluster) {
+        return guards.stream().anyMatch(guard -> guard.guards(cluster));
+    }
+
+    List<NodeGuardrails> readGuardrails(Cluster cluster) {
+        return requireGuard(cluster).look(cluster);
+    }
+
+    /** Stores the original settings of every reachable node, and only then makes the nodes refuse drops. */
+    List<NodeGuardrails> enforceFreeze(Cluster cluster, RunId run) {
+        SchemaGuard guard = requireGuard(cluster);
+        List<GuardrailSetting> currentSettings = guard.look(cluster).stream()
+                .flatMap(node -> node.settings().stream())
+                .toList();
+        originals.saveIfAbsent(cluster.name(), run, currentSettings);
+        return guard.enforce(cluster);
+    }
+
+    /** Restores the nodes' original settings. If none are stored, the cluster is not contacted. */
+    GuardrailRestoreResult restoreOriginals(Cluster cluster) {
+        List<GuardrailSetting> storedOriginals = originals.listByCluster(cluster.name());
+        return storedOriginals.isEmpty() ? GuardrailRestoreResult.EMPTY : restoreOriginals(cluster, storedOriginals);
+    }
+
+    private GuardrailRestoreResult restoreOriginals(Cluster cluster, List<GuardrailSetting> storedOriginals) {
+        SchemaGuard guard = requireGuard(cluster);
+        List<GuardrailSetting> targetSettings = GuardrailRestorePlanner.settingsToRestore(storedOriginals, guard.look(cluster));
+        return GuardrailRestoreResult.of(targetSettings, guard.restore(cluster, targetSettings));
+    }
+
+    /**
+     * Restores nodes that were unreachable when their freeze ended. A node that still refuses drops was never restarted
+     * and gets its original settings back. Any other node has been restarted and already has its configured settings.
+     */
+    GuardrailRestoreResult restoreLeftoverNodes(Cluster cluster) {
+        SchemaGuard guard = requireGuard(cluster);
+        List<GuardrailSetting> storedOriginals = originals.listByCluster(cluster.name());
+        List<String> stillFrozenNodes = guard.look(cluster).stream()
+                .filter(NodeGuardrails::enforced)
+                .map(NodeGuardrails::node)
+                .toList();
+        List<GuardrailSetting> targetSettings = storedOriginals.stream()
+                .filter(setting -> stillFrozenNodes.contains(setting.node()))
+                .toList();
+        return GuardrailRestoreResult.of(targetSettings, targetSettings.isEmpty() ? guard.look(cluster) : guard.restore(cluster, targetSettings));
+    }
+
+    private SchemaGuard requireGuard(Cluster cluster) {
+        return guards.stream()
+                .filter(guard -> guard.guards(cluster))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("This Convoy cannot refuse drops on " + cluster.name()
+                        + ", a " + cluster.kind().word() + " cluster"));
+    }
+}

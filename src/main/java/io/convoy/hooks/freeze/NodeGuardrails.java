@@ -1,0 +1,27 @@
+package io.convoy.hooks.freeze;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of the schema guardrails on one node.
+ *
+ * @param node the node's address
+ * @param enforced whether the node refuses drops and truncations
+ * @param settings each guardrail with its current value; empty if the node is unreachable
+ * @param unreachableReason why the node could not be read; empty if it was read
+ */
+public record NodeGuardrails(String node, boolean enforced, List<GuardrailSetting> settings, Optional<String> unreachableReason) {
+
+    public NodeGuardrails {
+        settings = List.copyOf(settings);
+    }
+
+    /** Returns whether the node is reachable and does not refuse drops. */
+    boolean allowsDrops() {
+        return !enforced && unreachableReason.isEmpty();
+    }
+
+    /** One guardrail of one node, for example {@code DropTruncateTableEnabled=true}. */
+    public record GuardrailSetting(String node, String name, String value) {}
+}

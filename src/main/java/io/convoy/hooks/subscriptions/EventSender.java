@@ -1,0 +1,53 @@
+package io.convoy.hooks.subscriptions;
+
+import io.convoy.hooks.delivery.WebhookAnswerParser;
+import io.convoy.hooks.delivery.HookDeliverer;
+import io.convoy.hooks.delivery.HookEvent;
+import io.convoy.hooks.delivery.WebhookAnswer;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * Sends all due events to a subscriber, one after the other.
+ *
+ * <p>Each event arrives at least once and in order: an event that the subscriber does not accept blocks the following
+ * ones. If the process dies after an event has arrived but before the delivery is recorded, the event is sent again
+ * with the same id.
+ */
+@ApplicationScoped
+class EventSender {
+
+    private static final Logger LOG = Logger.getLogger(EventSender.class);
+
+    private final SubscriberLedger ledger;
+    private final HookDeliverer caller;
+
+    EventSender(SubscriberLedger ledger, HookDeliverer caller) {
+        this.ledger = ledger;
+        this.caller = caller;
+    }
+
+    void deliverDueEvents(HookSubscription subscription) {
+        Optional<SubscriberLedger.Claim> claim = ledger.claimNextDelivery(subscription);
+        while (claim.isPresent()) {
+            WebhookAnswer answer = sendEvents(claim.get());
+            boolean settled = ledger.settleClaim(claim.get(), answer);
+            claim = settled ? ledger.claimNextDelivery(subscription) : Optional.empty();
+        }
+    }
+
+    private WebhookAnswer sendEvents(SubscriberLedger.Claim claim) {
+        WebhookAnswer answer = new WebhookAnswer.Agreed(0);
+        for (HookEvent event : claim.events()) {
+            answer = caller.deliver(claim.subscription().receiver(), event, WebhookAnswerParser::parseAcknowledgement);
+            if (!(answer instanceof WebhookAnswer.Agreed)) {
+                LOG.warnf(
+                        "Subscriber %s did not accept event %s; Convoy sends it again later, and following events wait",
+                        claim.subscription().url(), event.id());
+                return answer;
+            }
+        }
+        return answer;
+    }
+}

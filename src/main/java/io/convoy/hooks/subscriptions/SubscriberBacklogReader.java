@@ -1,0 +1,53 @@
+package io.convoy.hooks.subscriptions;
+
+import io.convoy.audit.AuditEntry;
+import io.convoy.audit.AuditLog;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Counts the events that have not yet been delivered to a subscriber. */
+@ApplicationScoped
+class SubscriberBacklogReader {
+
+    private final SubscriberStore store;
+    private final AuditLog audit;
+
+    SubscriberBacklogReader(SubscriberStore store, AuditLog audit) {
+        this.store = store;
+        this.audit = audit;
+    }
+
+    @Transactional
+    SubscriberReport createReport(HookSubscription subscription) {
+        Optional<SubscriberRow> row = store.find(subscription);
+        List<Instant> pendingTimes =
+                row.map(subscriber -> listPendingEventTimes(subscription, subscriber.position)).orElse(List.of());
+        return new SubscriberReport(
+                subscription.url().value(),
+                subscription.events(),
+                row.map(subscriber -> subscriber.position),
+                pendingTimes.size(),
+                pendingTimes.stream().findFirst(),
+                row.map(subscriber -> subscriber.attempts).orElse(0),
+                row.map(subscriber -> subscriber.reason).orElse(""),
+                pendingTimes.isEmpty() ? Optional.empty() : row.map(subscriber -> subscriber.dueAt),
+                row.flatMap(subscriber -> Optional.ofNullable(subscriber.deliveredAt)));
+    }
+
+    private List<Instant> listPendingEventTimes(HookSubscription subscription, long position) {
+        List<Instant> pendingTimes = new ArrayList<>();
+        List<AuditEntry> page = audit.listEntries(position, AuditLog.MAX_PAGE_SIZE, Optional.empty());
+        while (!page.isEmpty() && pendingTimes.size() < SubscriberReport.MAX_BACKLOG_COUNT) {
+            for (AuditEntry entry : page) {
+                AuditEventMapper.toEvents(entry, subscription)
+                        .forEach(event -> pendingTimes.add(entry.act().at()));
+            }
+            page = audit.listEntries(page.get(page.size() - 1).sequence(), AuditLog.MAX_PAGE_SIZE, Optional.empty());
+        }
+        return pendingTimes.subList(0, Math.min(pendingTimes.size(), SubscriberReport.MAX_BACKLOG_COUNT));
+    }
+}

@@ -1,0 +1,26 @@
+package io.convoy.nodestatus;
+
+/** The stage of a node's life cycle, from planned to deleted. */
+public enum NodeLifecycle {
+    PLANNED,
+    PROVISIONING,
+    PROVISIONED,
+    JOINING,
+    REBUILDING,
+    RUNNING,
+    DRAINING,
+    LEAVING,
+    STOPPED,
+    DELETED,
+    DEFERRED,
+    FAILED,
+    UNREACHABLE;
+
+    /** Returns whether the other nodes of the cluster depend on a node in this stage. */
+    boolean isInService() {
+        return switch (this) {
+            case PLANNED, PROVISIONING, PROVISIONED, DELETED, DEFERRED -> false;
+            case JOINING, REBUILDING, RUNNING, DRAINING, LEAVING, STOPPED, FAILED, UNREACHABLE -> true;
+        };
+    }
+}

@@ -1,0 +1,108 @@
+package io.convoy.nodestatus;
+
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.model.Cluster;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jboss.logging.Logger;
+
+/** Provides the status of a cluster's nodes, either immediately or as soon as it changes. */
+@ApplicationScoped
+public class NodeStatusService {
+
+    private static final Logger LOG = Logger.getLogger(NodeStatusService.class);
+
+    private final ClusterStatusEvaluator evaluator;
+    private final ClusterStatusCache cache;
+    private final StatusProbeRunner probeRunner;
+    private final NodeStatusConfig config;
+
+    NodeStatusService(ClusterStatusEvaluator evaluator, ClusterStatusCache cache, StatusProbeRunner probeRunner, NodeStatusConfig config) {
+        this.evaluator = evaluator;
+        this.cache = cache;
+        this.probeRunner = probeRunner;
+        this.config = config;
+    }
+
+    /**
+     * Returns the current status. If the last observation is stale, this first waits a few seconds at most for a new
+     * probe.
+     */
+    public ClusterStatus readCurrent(Cluster cluster) {
+        if (!evaluator.isFresh(cluster.name())) {
+            probeAndWait(cluster, config.firstLook());
+        }
+        return cache.readThrough(cluster.name());
+    }
+
+    /** Returns the last known status without waiting. If it is stale, a probe starts in the background. */
+    public ClusterStatus readLastKnown(Cluster cluster) {
+        if (!evaluator.isFresh(cluster.name())) {
+            CompletableFuture<Void> unused = probeRunner.probeAsync(cluster);
+        }
+        return cache.readThrough(cluster.name());
+    }
+
+    private void probeAndWait(Cluster cluster, Duration timeout) {
+        try {
+            probeRunner.probeAsync(cluster).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            LOG.debugf(
+                    "Cluster %s did not answer within %s; Convoy reports the last known state", cluster.name(), timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("A status probe must not propagate its failures", e);
+        }
+    }
+
+    /** Returns what {@link #readCurrent} would return, provided that it is known without querying the database. */
+    public Optional<ClusterStatus> findCached(ClusterName cluster) {
+        return cache.findCached(cluster);
+    }
+
+    /**
+     * Returns the status as soon as its version differs from {@code knownVersion}, or when the timeout expires. No
+     * thread is blocked meanwhile.
+     */
+    public Uni<ClusterStatus> awaitChange(Cluster cluster, long knownVersion, Duration timeout) {
+        ClusterStatus status =
+                timeout.isZero() ? readCurrent(cluster) : cache.findCached(cluster.name()).orElseGet(() -> readCurrent(cluster));
+        return status.version() != knownVersion || timeout.isZero()
+                ? Uni.createFrom().item(status)
+                : cache.awaitChange(cluster.name(), knownVersion, timeout);
+    }
+
+    /**
+     * Waits like {@link #awaitChange}, but with the lower overhead of a callback. The cluster's status must be cached,
+     * see {@link #findCached}.
+     *
+     * @return an action that cancels the wait
+     */
+    public Runnable addListener(ClusterName cluster, long knownVersion, Duration timeout, StatusListener listener) {
+        return cache.addListener(cluster, knownVersion, timeout, listener);
+    }
+
+    /** Emits the status immediately, then on every version change, and at least once per {@code timeToLive}. */
+    public Multi<ClusterStatus> streamChanges(Cluster cluster) {
+        ClusterStatus initial = readCurrent(cluster);
+        AtomicLong lastVersion = new AtomicLong(initial.version());
+        Multi<ClusterStatus> updates = Multi.createBy()
+                .repeating()
+                .uni(() -> cache.awaitChange(cluster.name(), lastVersion.get(), config.timeToLive())
+                        .onFailure()
+                        .retry()
+                        .indefinitely()
+                        .invoke(status -> lastVersion.set(status.version())))
+                .indefinitely();
+        return Multi.createBy().concatenating().streams(Multi.createFrom().item(initial), updates);
+    }
+}
