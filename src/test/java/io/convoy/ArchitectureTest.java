@@ -312,7 +312,7 @@ class ArchitectureTest {
                 .or()
                 .haveFullyQualifiedName("io.convoy.execution.engine.Settlement")
                 .or()
-                .haveFullyQualifiedName("io.convoy.program.decide.Admission")
+                .haveFullyQualifiedName("io.convoy.program.decide.ClusterAdmission")
                 .or()
                 .haveFullyQualifiedName("io.convoy.cassandra.planning.AddDatacenterPlan")
                 .or()

@@ -2,10 +2,10 @@ package io.convoy.chart;
 
 import io.convoy.chart.GanttChart.Segment;
 import io.convoy.program.decide.WaveState;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.times.Span;
-import io.convoy.simulation.forecast.Rehearsal;
-import io.convoy.simulation.run.Simulated;
+import io.convoy.simulation.forecast.DetailedSimulation;
+import io.convoy.simulation.run.SimulationResult;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Bar;
 import io.convoy.wave.timeline.Timeline.Lane;
@@ -36,18 +36,18 @@ public final class SimulationChart {
 
     private SimulationChart() {}
 
-    public static String render(Rehearsal rehearsal) {
-        Simulated outcome = rehearsal.outcome();
+    public static String render(DetailedSimulation rehearsal) {
+        SimulationResult outcome = rehearsal.result();
         Span span = new Span(
-                outcome.begin(),
-                outcome.end().plus(outcome.length().dividedBy(50)).plusSeconds(1));
+                outcome.start(),
+                outcome.lastEnd().plus(outcome.duration().dividedBy(50)).plusSeconds(1));
         GanttChart chart = new GanttChart(
                 toTimeline(outcome),
                 new GanttView(span, ZoneOffset.UTC, wave -> true, cluster -> "#" + cluster),
                 outcome.roster().members().stream()
-                        .collect(Collectors.toMap(Member::cluster, member -> listSegments(rehearsal, member))));
-        String title = "From " + ChartTimeFormatter.formatDate(outcome.begin(), ZoneOffset.UTC) + " to "
-                + ChartTimeFormatter.formatDate(outcome.end(), ZoneOffset.UTC);
+                        .collect(Collectors.toMap(ProgramMember::cluster, member -> listSegments(rehearsal, member))));
+        String title = "From " + ChartTimeFormatter.formatDate(outcome.start(), ZoneOffset.UTC) + " to "
+                + ChartTimeFormatter.formatDate(outcome.lastEnd(), ZoneOffset.UTC);
         int height = LEGEND_HEIGHT + chart.computeHeight();
 
         SvgWriter header = new SvgWriter().startTag("svg").attribute("xmlns", "http://www.w3.org/2000/svg");
@@ -65,7 +65,7 @@ public final class SimulationChart {
         return header + chart.render(title) + "</g></svg>\n";
     }
 
-    private static Timeline toTimeline(Simulated outcome) {
+    private static Timeline toTimeline(SimulationResult outcome) {
         List<Wave> waves = outcome.roster().program().waves().stream()
                 .map(wave -> toWave(outcome, wave.name()))
                 .toList();
@@ -74,32 +74,32 @@ public final class SimulationChart {
                         freeze.name(), freeze.select().map(Object::toString), freeze.reason(), List.of(freeze.span())))
                 .toList();
         // A simulation has no present, so the line for "now" is put before the chart.
-        Instant now = outcome.begin().minusSeconds(1);
+        Instant now = outcome.start().minusSeconds(1);
         return new Timeline(now, Optional.empty(), Outcome.UNKNOWN, waves, List.of(), freezes, List.of());
     }
 
-    private static Wave toWave(Simulated outcome, String name) {
+    private static Wave toWave(SimulationResult outcome, String name) {
         List<Bar> bars = outcome.roster().members().stream()
                 .filter(member -> member.wave().name().equals(name))
-                .sorted(Comparator.comparing(member -> outcome.start(member).orElse(Instant.MAX)))
+                .sorted(Comparator.comparing(member -> outcome.startOf(member).orElse(Instant.MAX)))
                 .map(member -> new Bar(
                         member.cluster(),
-                        outcome.end(member).isPresent() ? Progress.MOVED : Progress.NEVER,
-                        outcome.start(member),
-                        new Outcome(outcome.end(member), outcome.end(member)),
+                        outcome.endOf(member).isPresent() ? Progress.MOVED : Progress.NEVER,
+                        outcome.startOf(member),
+                        new Outcome(outcome.endOf(member), outcome.endOf(member)),
                         Optional.empty(),
                         Optional.empty(),
                         false,
                         false,
                         Optional.empty()))
                 .toList();
-        return new Wave(name, WaveState.STARTED, new Outcome(outcome.finishOf(name), outcome.finishOf(name)), bars);
+        return new Wave(name, WaveState.STARTED, new Outcome(outcome.waveCompletionTime(name), outcome.waveCompletionTime(name)), bars);
     }
 
-    private static List<Segment> listSegments(Rehearsal rehearsal, Member member) {
-        Stream<Segment> soak = rehearsal.outcome().end(member).stream()
-                .filter(end -> !member.wave().clusterSoaking().isZero())
-                .map(end -> new Segment(end, end.plus(member.wave().clusterSoaking()), toStyle("soak")));
+    private static List<Segment> listSegments(DetailedSimulation rehearsal, ProgramMember member) {
+        Stream<Segment> soak = rehearsal.result().endOf(member).stream()
+                .filter(end -> !member.wave().clusterSoakDuration().isZero())
+                .map(end -> new Segment(end, end.plus(member.wave().clusterSoakDuration()), toStyle("soak")));
         Stream<Segment> steps = rehearsal.stretches().getOrDefault(member.cluster(), List.of()).stream()
                 .map(stretch -> new Segment(stretch.from(), stretch.to(), toStyle(toActivity(stretch.what()))));
         return Stream.concat(soak, steps).toList();

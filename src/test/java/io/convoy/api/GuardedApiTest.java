@@ -16,7 +16,7 @@ import io.convoy.identity.tokens.NewToken;
 import io.convoy.identity.tokens.TokenService;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.FakePlanner;
-import io.convoy.wave.admission.MissingPeople;
+import io.convoy.wave.admission.OperatorCoverageCheck;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
@@ -39,9 +39,9 @@ class GuardedApiTest {
 
     private final TokenService tokens;
     private final FakePlanner planner;
-    private final MissingPeople people;
+    private final OperatorCoverageCheck people;
 
-    GuardedApiTest(TokenService tokens, FakePlanner planner, MissingPeople people) {
+    GuardedApiTest(TokenService tokens, FakePlanner planner, OperatorCoverageCheck people) {
         this.tokens = tokens;
         this.planner = planner;
         this.people = people;

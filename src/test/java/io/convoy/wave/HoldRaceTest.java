@@ -16,8 +16,8 @@ import io.convoy.execution.engine.RunService;
 import io.convoy.execution.triggers.RunTriggers;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.wave.admission.Waves;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.admission.WaveService;
+import io.convoy.wave.people.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Clock;
@@ -43,8 +43,8 @@ class HoldRaceTest {
     private static final int HOLDS = 75;
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
-    private final Holds holds;
-    private final Waves waves;
+    private final HoldService holds;
+    private final WaveService waves;
     private final RunService runs;
     private final RunTriggers triggers;
     private final AuditLog audit;
@@ -59,8 +59,8 @@ class HoldRaceTest {
     private long begin;
 
     HoldRaceTest(
-            Holds holds,
-            Waves waves,
+            HoldService holds,
+            WaveService waves,
             RunService runs,
             RunTriggers triggers,
             AuditLog audit,
@@ -81,16 +81,16 @@ class HoldRaceTest {
         moving = fleet.approved(6, Duration.ofHours(1));
         coming = fleet.approved(4, Duration.ofMillis(1));
         program();
-        waves.start("moving", ANN);
-        waves.start("coming", ANN);
+        waves.startWave("moving", ANN);
+        waves.startWave("coming", ANN);
         await().atMost(Duration.ofMinutes(1)).until(() -> moving.stream()
                 .allMatch(cluster -> fleet.state(cluster).isPresent()));
     }
 
     @AfterEach
     void forgetTheProgram() {
-        waves.abort("moving", ANN);
-        waves.abort("coming", ANN);
+        waves.abortWave("moving", ANN);
+        waves.abortWave("coming", ANN);
         fleet.end();
         ProgramCalls.put("{}").then().statusCode(200);
     }
@@ -122,12 +122,12 @@ class HoldRaceTest {
         for (int round = 0; round < HOLDS; round++) {
             HoldScope scope = HoldScope.parse(scopes.get(round % scopes.size()));
             long before = System.nanoTime();
-            attempt(() -> holds.set(scope, "an emergency", Optional.empty(), false, ANN));
+            attempt(() -> holds.setHold(scope, "an emergency", Optional.empty(), false, ANN));
             Duration took = Duration.ofNanos(System.nanoTime() - before);
             if (took.compareTo(LONGEST_WAIT) > 0) {
                 failures.add(new AssertionError("A hold took " + took));
             }
-            attempt(() -> holds.remove(scope, ANN));
+            attempt(() -> holds.removeHold(scope, ANN));
             if (round % 10 == 0) {
                 askWhetherRunsGoOn();
             }
@@ -151,8 +151,8 @@ class HoldRaceTest {
     }
 
     private void pauseAndResume() {
-        waves.pause("moving", ANN);
-        waves.resume("moving", ANN);
+        waves.pauseWave("moving", ANN);
+        waves.resumeWave("moving", ANN);
     }
 
     private void program() {
@@ -196,7 +196,7 @@ class HoldRaceTest {
             page = audit.listEntries(page.get(page.size() - 1).sequence(), AuditLog.MAX_PAGE_SIZE, Optional.empty());
         }
         List<String> told = new ArrayList<>();
-        check.report(clock.instant()).violations().forEach(violation -> told.add(violation.toString()));
+        check.createReport(clock.instant()).violations().forEach(violation -> told.add(violation.toString()));
         return told;
     }
 }

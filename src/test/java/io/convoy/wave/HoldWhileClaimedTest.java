@@ -12,7 +12,7 @@ import io.convoy.execution.engine.RunLedger;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.persistence.EntityManager;
@@ -37,7 +37,7 @@ class HoldWhileClaimedTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private final RunLedger ledger;
-    private final Holds holds;
+    private final HoldService holds;
     private final PretendedFleet fleet;
     private final EntityManager entities;
     private final Clock clock;
@@ -47,7 +47,7 @@ class HoldWhileClaimedTest {
     private final CountDownLatch mayCommit = new CountDownLatch(1);
     private ClusterName cluster = new ClusterName("cluster");
 
-    HoldWhileClaimedTest(RunLedger ledger, Holds holds, PretendedFleet fleet, EntityManager entities, Clock clock) {
+    HoldWhileClaimedTest(RunLedger ledger, HoldService holds, PretendedFleet fleet, EntityManager entities, Clock clock) {
         this.ledger = ledger;
         this.holds = holds;
         this.fleet = fleet;
@@ -64,7 +64,7 @@ class HoldWhileClaimedTest {
     void letGo() {
         mayCommit.countDown();
         threads.shutdown();
-        holds.remove(scope(), ANN);
+        holds.removeHold(scope(), ANN);
         fleet.end();
     }
 
@@ -73,20 +73,20 @@ class HoldWhileClaimedTest {
         Future<Optional<ClaimedStep>> step = threads.submit(() -> inTransaction(() -> beforeCommit(claim())));
         isDone.await();
 
-        Future<Holds.Standing> hold = threads.submit(this::hold);
+        Future<HoldService.ActiveHold> hold = threads.submit(this::hold);
 
         await().atMost(SOON).until(this::somebodyWaits);
         assertThat(hold).isNotDone();
         mayCommit.countDown();
         assertThat(step.get(1, TimeUnit.MINUTES)).isPresent();
-        assertThat(hold.get(1, TimeUnit.MINUTES).clusters()).isEqualTo(1);
+        assertThat(hold.get(1, TimeUnit.MINUTES).clusterCount()).isEqualTo(1);
         await().atMost(SOON)
                 .until(() -> fleet.state(cluster).orElseThrow().reason().startsWith("Held"));
     }
 
     @Test
     void aStepWaitsForTheHoldThatIsBeingSetAndDoesNotBegin() throws Exception {
-        Future<Holds.Standing> hold = threads.submit(() -> inTransaction(() -> beforeCommit(hold())));
+        Future<HoldService.ActiveHold> hold = threads.submit(() -> inTransaction(() -> beforeCommit(hold())));
         isDone.await();
 
         Future<Optional<ClaimedStep>> step = threads.submit(() -> inTransaction(this::claim));
@@ -116,8 +116,8 @@ class HoldWhileClaimedTest {
         return ledger.claim(fired, clock.instant());
     }
 
-    private Holds.Standing hold() {
-        return holds.set(scope(), "look", Optional.empty(), false, ANN);
+    private HoldService.ActiveHold hold() {
+        return holds.setHold(scope(), "look", Optional.empty(), false, ANN);
     }
 
     private HoldScope scope() {

@@ -4,11 +4,11 @@ import ai.timefold.solver.core.api.solver.SolverFactory;
 import ai.timefold.solver.core.config.localsearch.LocalSearchPhaseConfig;
 import ai.timefold.solver.core.config.solver.SolverConfig;
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.model.Member;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
-import io.convoy.program.selection.Subject;
-import io.convoy.simulation.forecast.OrderSearch;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.simulation.forecast.ClusterOrderOptimizer;
 import io.convoy.simulation.run.TimefoldOrder.Puzzle;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /**
- * How soon programs end in the order that {@link OrderSearch} finds within about a second, and in the one that Timefold finds in
+ * How soon programs end in the order that {@link ClusterOrderOptimizer} finds within about a second, and in the one that Timefold finds in
  * thirty, both beginning with the longest first and asking the same simulation. Not a test: run by the command in
  * {@code docs/benchmarks.md}.
  */
@@ -28,14 +28,14 @@ class TimefoldBench {
     @Test
     void orders() {
         for (int seed = 0; seed < FLEETS; seed++) {
-            Roster roster = ProgramBenchmark.roster(seed, 500);
-            List<Subject> fleet = roster.members().stream().map(Member::subject).toList();
+            ProgramRoster roster = ProgramBenchmark.roster(seed, 500);
+            List<SchedulingSubject> fleet = roster.members().stream().map(ProgramMember::subject).toList();
             Puzzle puzzle = new Puzzle(roster.program(), fleet, ProgramBenchmark.BEGIN);
             List<ClusterName> longestFirst =
-                    roster.members().stream().map(Member::cluster).toList();
-            double bound = LowerBound.of(Scenario.whole(roster, ProgramBenchmark.BEGIN, Odds.NONE));
+                    roster.members().stream().map(ProgramMember::cluster).toList();
+            double bound = LowerBound.of(Scenario.fromStart(roster, ProgramBenchmark.BEGIN, RandomnessModel.DETERMINISTIC));
             long before = System.nanoTime();
-            Program found = OrderSearch.soonest(roster.program(), fleet, ProgramBenchmark.BEGIN);
+            Program found = ClusterOrderOptimizer.optimize(roster.program(), fleet, ProgramBenchmark.BEGIN);
             double took = (System.nanoTime() - before) / 1e9;
             List<ClusterName> searched = found.waves().get(0).clusters();
             System.out.printf(

@@ -10,24 +10,24 @@ import ai.timefold.solver.core.api.domain.variable.PlanningListVariable;
 import ai.timefold.solver.core.api.score.SimpleScore;
 import ai.timefold.solver.core.api.score.calculator.EasyScoreCalculator;
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.Roster;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.Program;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The order of one wave's clusters as Timefold seeks it: by the same simulation that {@code OrderSearch} asks. */
+/** The order of one wave's clusters as Timefold seeks it: by the same simulation that {@code ClusterOrderOptimizer} asks. */
 @PlanningSolution
 public class TimefoldOrder {
 
     /** What is ordered. */
-    record Puzzle(Program program, List<Subject> fleet, Instant from) {
+    record Puzzle(Program program, List<SchedulingSubject> fleet, Instant from) {
 
         long seconds(List<ClusterName> order) {
-            Program tried = program.withWaves(List.of(program.waves().get(0).listing(order)));
-            return Simulator.run(Scenario.whole(Roster.of(tried, fleet), from, Odds.NONE), 1)
-                    .length()
+            Program tried = program.withWaves(List.of(program.waves().get(0).withExactClusters(order)));
+            return Simulator.simulate(Scenario.fromStart(ProgramRoster.of(tried, fleet), from, RandomnessModel.DETERMINISTIC), 1)
+                    .duration()
                     .toSeconds();
         }
     }

@@ -28,18 +28,18 @@ public record HistoryBody(
     public record ViolationBody(long sequence, Instant at, String subject, String rule, String sentence) {
         static ViolationBody of(Violation violation) {
             return new ViolationBody(
-                    violation.sequence(), violation.at(), violation.subject(), violation.rule(), violation.sentence());
+                    violation.sequence(), violation.at(), violation.subject(), violation.rule(), violation.describe());
         }
     }
 
     static HistoryBody of(HistoryReport report) {
         return new HistoryBody(
-                report.clean(),
+                report.isClean(),
                 report.entries(),
                 report.starts(),
                 report.steps(),
                 report.leases(),
-                report.found(),
+                report.violationCount(),
                 report.violations().stream().map(ViolationBody::of).toList());
     }
 }

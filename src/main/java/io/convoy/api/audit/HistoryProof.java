@@ -28,7 +28,7 @@ class HistoryProof {
             page.forEach(check::add);
             page = page(page.get(page.size() - 1).sequence());
         }
-        return check.report(clock.instant());
+        return check.createReport(clock.instant());
     }
 
     private List<AuditEntry> page(long after) {

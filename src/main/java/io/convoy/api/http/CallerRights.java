@@ -31,7 +31,7 @@ public class CallerRights {
 
     /** Returns the reason, or {@link #REDACTED_REASON} if it may mention clusters that the caller cannot see. */
     public String told(String reason) {
-        return WithholdReason.tellsOfOthers(reason) && !seeAll() ? KEPT : reason;
+        return WithholdReason.revealsOtherClusters(reason) && !seeAll() ? KEPT : reason;
     }
 
     public boolean see(ClusterName cluster) {

@@ -6,8 +6,8 @@ import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.program.model.Member;
-import io.convoy.wave.people.Programs;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.wave.people.ProgramService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,9 +22,9 @@ public class ClusterPlaces {
     private static final String CUSTOMER = "customer";
 
     private final InventoryStore inventory;
-    private final Programs programs;
+    private final ProgramService programs;
 
-    ClusterPlaces(InventoryStore inventory, Programs programs) {
+    ClusterPlaces(InventoryStore inventory, ProgramService programs) {
         this.inventory = inventory;
         this.programs = programs;
     }
@@ -40,8 +40,8 @@ public class ClusterPlaces {
     }
 
     private Map<ClusterName, String> waves() {
-        return programs.members().stream()
-                .collect(toMap(Member::cluster, member -> member.wave().name()));
+        return programs.listMembers().stream()
+                .collect(toMap(ProgramMember::cluster, member -> member.wave().name()));
     }
 
     private static FleetLocation place(Cluster cluster, Map<ClusterName, String> waves) {

@@ -7,7 +7,7 @@ import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.database.DatabaseFailure;
 import io.convoy.inventory.file.NearestWord;
-import io.convoy.program.form.JsonProblem;
+import io.convoy.program.form.JsonErrorTranslator;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -85,8 +85,8 @@ class ProblemMapper {
     private static Response malformed(JsonProcessingException json, UriInfo uri) {
         String detail = "The body is not the JSON that is expected here";
         Problem problem = json instanceof UnrecognizedPropertyException unknown
-                ? JsonProblem.of(json, unknownKey(unknown))
-                : JsonProblem.of(json);
+                ? JsonErrorTranslator.toProblem(json, unknownKey(unknown))
+                : JsonErrorTranslator.toProblem(json);
         return Problems.of(400, detail, uri.getPath(), List.of(problem));
     }
 

@@ -14,7 +14,7 @@ import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.plan.review.PlanService;
-import io.convoy.wave.admission.Waves;
+import io.convoy.wave.admission.WaveService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +33,10 @@ public class FourEyes {
     private final Set<Environment> environments;
     private final InventoryStore inventory;
     private final PlanService plans;
-    private final Waves waves;
+    private final WaveService waves;
     private final CallerIdentity caller;
 
-    FourEyes(FourEyesConfig config, InventoryStore inventory, PlanService plans, Waves waves, CallerIdentity caller) {
+    FourEyes(FourEyesConfig config, InventoryStore inventory, PlanService plans, WaveService waves, CallerIdentity caller) {
         this.environments = config.environments().orElse(Set.of()).stream()
                 .map(Environment::parse)
                 .collect(Collectors.toUnmodifiableSet());
@@ -52,7 +52,7 @@ public class FourEyes {
             return;
         }
         refuse(Permission.PLAN_APPROVE, plan.createdBy(), "You created this plan: someone else must approve it");
-        waves.starterOf(plan.cluster())
+        waves.findWaveStarter(plan.cluster())
                 .ifPresent(starter -> refuse(
                         Permission.PLAN_APPROVE,
                         starter,

@@ -6,7 +6,7 @@ import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.tokens.TokenHolders;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanService;
-import io.convoy.wave.admission.MissingPeople;
+import io.convoy.wave.admission.OperatorCoverageCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ import java.util.Optional;
  * requires no tokens, every caller can answer everything.
  */
 @ApplicationScoped
-class PeopleWithTokens implements MissingPeople {
+class PeopleWithTokens implements OperatorCoverageCheck {
 
     private final TokenHolders holders;
     private final ClusterPlaces places;

@@ -7,7 +7,7 @@ import io.convoy.inventory.store.ClusterQuery;
 import io.convoy.program.selection.Condition;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.Selector;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import jakarta.ws.rs.QueryParam;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public record ClusterFilter(
                 throw Refusal.invalidAt(
                         "", "'" + select + "' is not a valid selector: write it as in tier=gold; kind=kafka");
             }
-            return cluster -> selector.admits(Subject.of(cluster, DurationModel.USUAL));
+            return cluster -> selector.matches(SchedulingSubject.of(cluster, DurationModel.DEFAULT));
         } catch (IllegalArgumentException e) {
             throw Refusal.invalidAt("", String.valueOf(e.getMessage()));
         }

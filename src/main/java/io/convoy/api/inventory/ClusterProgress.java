@@ -2,7 +2,7 @@ package io.convoy.api.inventory;
 
 import io.convoy.base.ClusterName;
 import io.convoy.execution.run.Run;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ final class ClusterProgress {
      *
      * @param runs the latest run of each cluster
      */
-    ClusterProgress(List<Member> members, Collection<Run> runs) {
+    ClusterProgress(List<ProgramMember> members, Collection<Run> runs) {
         members.forEach(member -> waves.put(member.cluster(), member.wave().name()));
         runs.forEach(run -> states.put(run.cluster(), run.state().word()));
     }

@@ -4,7 +4,7 @@ import io.convoy.api.http.CallerRights;
 import io.convoy.execution.engine.RunService;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.people.Programs;
+import io.convoy.wave.people.ProgramService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
@@ -13,7 +13,7 @@ import java.util.List;
 public class FleetList {
 
     private final InventoryStore inventory;
-    private final Programs programs;
+    private final ProgramService programs;
     private final RunService runs;
     private final CallerRights rights;
 
@@ -25,7 +25,7 @@ public class FleetList {
      */
     private record Read(long version, List<Cluster> clusters) {}
 
-    FleetList(InventoryStore inventory, Programs programs, RunService runs, CallerRights rights) {
+    FleetList(InventoryStore inventory, ProgramService programs, RunService runs, CallerRights rights) {
         this.inventory = inventory;
         this.programs = programs;
         this.runs = runs;
@@ -61,10 +61,10 @@ public class FleetList {
         return ClusterSummary.of(
                 cluster,
                 new ClusterProgress(
-                        programs.members(), runs.findLatest(cluster.name()).stream().toList()));
+                        programs.listMembers(), runs.findLatest(cluster.name()).stream().toList()));
     }
 
     ClusterProgress progress() {
-        return new ClusterProgress(programs.members(), runs.latestByCluster().values());
+        return new ClusterProgress(programs.listMembers(), runs.latestByCluster().values());
     }
 }

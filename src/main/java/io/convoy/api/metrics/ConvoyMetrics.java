@@ -6,7 +6,7 @@ import io.convoy.execution.scheduler.RunStatistics;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
 import io.convoy.program.decide.LimitUse;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.convoy.wave.people.ProgramProgress;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -25,13 +25,13 @@ class ConvoyMetrics implements MeterBinder {
 
     private final RunStatistics runs;
     private final Subscribers subscribers;
-    private final Holds holds;
+    private final HoldService holds;
     private final ProgramProgress progress;
     private final UnreadableRowRegistry setAside;
     private final Lately<Reading> lately = new Lately<>(this::read);
 
     ConvoyMetrics(
-            RunStatistics runs, Subscribers subscribers, Holds holds, ProgramProgress progress, UnreadableRowRegistry setAside) {
+            RunStatistics runs, Subscribers subscribers, HoldService holds, ProgramProgress progress, UnreadableRowRegistry setAside) {
         this.runs = runs;
         this.subscribers = subscribers;
         this.holds = holds;
@@ -54,8 +54,8 @@ class ConvoyMetrics implements MeterBinder {
         return new Reading(
                 runs.now(),
                 subscribers.listReports(),
-                holds.count(),
-                progress.limits().stream().filter(LimitUse::isReached).count(),
+                holds.countActive(),
+                progress.listLimitUsage().stream().filter(LimitUse::isReached).count(),
                 setAside.listUnreadableRows().size());
     }
 

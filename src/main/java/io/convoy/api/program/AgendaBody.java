@@ -2,7 +2,7 @@ package io.convoy.api.program;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
-import io.convoy.wave.today.Matter;
+import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.Standings;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,11 +39,11 @@ public record AgendaBody(Standings standings, List<Item> items) {
             int heldUp,
             Duration work) {
 
-        static Item of(Matter matter) {
+        static Item of(ActionItem matter) {
             return new Item(
                     matter.kind().name(),
-                    matter.act(),
-                    matter.why(),
+                    matter.action(),
+                    matter.reason(),
                     matter.instructions(),
                     matter.command(),
                     matter.clusters().stream()
@@ -54,8 +54,8 @@ public record AgendaBody(Standings standings, List<Item> items) {
                     matter.wave(),
                     matter.run().map(RunId::toString),
                     matter.since(),
-                    matter.heldUp().clusters(),
-                    matter.heldUp().work());
+                    matter.blockedWork().clusterCount(),
+                    matter.blockedWork().longestChain());
         }
     }
 

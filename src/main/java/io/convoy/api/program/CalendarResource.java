@@ -71,7 +71,7 @@ class CalendarResource {
             throw Refusal.conflict("Only tokens of the role calendar are allowed in a URL, because URLs appear in logs");
         }
         Instant now = clock.instant();
-        return CalendarFeed.of(timelines.days(new Span(now.minus(BACK), now.plus(AHEAD))), now);
+        return CalendarFeed.render(timelines.days(new Span(now.minus(BACK), now.plus(AHEAD))), now);
     }
 
     @POST

@@ -7,7 +7,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.people.Choices;
+import io.convoy.wave.people.ClusterSkipService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class ChoiceResource {
 
-    private final Choices choices;
+    private final ClusterSkipService choices;
     private final InventoryStore inventory;
     private final CallerIdentity caller;
     private final FourEyes fourEyes;
 
-    ChoiceResource(Choices choices, InventoryStore inventory, CallerIdentity caller, FourEyes fourEyes) {
+    ChoiceResource(ClusterSkipService choices, InventoryStore inventory, CallerIdentity caller, FourEyes fourEyes) {
         this.choices = choices;
         this.inventory = inventory;
         this.caller = caller;
@@ -46,7 +46,7 @@ class ChoiceResource {
         if (order == null || order.reason() == null) {
             throw Refusal.invalidAt("/reason", "A reason is required to skip a cluster: {\"reason\": …}");
         }
-        choices.skip(name, order.reason(), caller.actor());
+        choices.skipCluster(name, order.reason(), caller.actor());
     }
 
     /**
@@ -59,6 +59,6 @@ class ChoiceResource {
     public void retry(@PathParam("name") ClusterName name) {
         inventory.get(name);
         fourEyes.beforeStart(() -> List.of(name));
-        choices.retry(name, caller.actor());
+        choices.retryCluster(name, caller.actor());
     }
 }

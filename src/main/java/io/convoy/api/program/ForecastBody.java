@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
 import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.wave.people.Forecasts;
+import io.convoy.wave.people.ForecastService;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public record ForecastBody(
 
     /** The P50, P80 and P90 of an end time. Each is an instant or {@code never}. */
     public record Finish(String p50, String p80, String p90) {
-        static Finish of(Forecasts.Finish finish) {
+        static Finish of(ForecastService.FinishPercentiles finish) {
             return new Finish(text(finish.p50()), text(finish.p80()), text(finish.p90()));
         }
 
@@ -35,7 +35,7 @@ public record ForecastBody(
         }
     }
 
-    static ForecastBody of(Forecasts.Outlook outlook) {
+    static ForecastBody of(ForecastService.ProgramOutlook outlook) {
         Map<String, Finish> waves = new LinkedHashMap<>();
         outlook.waves().forEach((wave, finish) -> waves.put(wave, Finish.of(finish)));
         return new ForecastBody(

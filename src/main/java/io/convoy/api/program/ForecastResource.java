@@ -2,7 +2,7 @@ package io.convoy.api.program;
 
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.wave.people.Forecasts;
+import io.convoy.wave.people.ForecastService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -13,9 +13,9 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class ForecastResource {
 
-    private final Forecasts forecasts;
+    private final ForecastService forecasts;
 
-    ForecastResource(Forecasts forecasts) {
+    ForecastResource(ForecastService forecasts) {
         this.forecasts = forecasts;
     }
 
@@ -29,6 +29,6 @@ class ForecastResource {
                     "Convoy simulates the rest of the program 200 times, as fast as earlier steps were. 'never' means that"
                             + " the program may not end; left[] then names the clusters that do not move, and why.")
     public ForecastBody forecast() {
-        return ForecastBody.of(forecasts.outlook());
+        return ForecastBody.of(forecasts.forecastProgram());
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.api.program;
 
 import io.convoy.program.decide.Hold;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,9 +13,9 @@ import java.util.Optional;
  */
 public record HoldView(
         String scope, long clusters, String reason, Optional<Instant> until, String setBy, Instant setAt) {
-    static HoldView of(Holds.Standing standing) {
+    static HoldView of(HoldService.ActiveHold standing) {
         Hold hold = standing.hold();
         return new HoldView(
-                hold.scope().value(), standing.clusters(), hold.reason(), hold.until(), hold.setBy(), hold.setAt());
+                hold.scope().value(), standing.clusterCount(), hold.reason(), hold.until(), hold.setBy(), hold.setAt());
     }
 }

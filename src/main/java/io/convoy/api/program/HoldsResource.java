@@ -8,7 +8,7 @@ import io.convoy.api.http.YesOrNo;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class HoldsResource {
 
-    private final Holds holds;
+    private final HoldService holds;
     private final CallerIdentity caller;
     private final CallerRights rights;
 
-    HoldsResource(Holds holds, CallerIdentity caller, CallerRights rights) {
+    HoldsResource(HoldService holds, CallerIdentity caller, CallerRights rights) {
         this.holds = holds;
         this.caller = caller;
         this.rights = rights;
@@ -49,7 +49,7 @@ class HoldsResource {
     @Operation(summary = "All holds, and how many clusters each affects")
     public Page<HoldView> list() {
         return new Page<>(
-                holds.standing().stream()
+                holds.listActive().stream()
                         .filter(standing -> isVisible(standing.hold().scope(), rights))
                         .map(HoldView::of)
                         .toList(),
@@ -78,7 +78,7 @@ class HoldsResource {
         if (order == null || order.reason() == null) {
             throw Refusal.invalid("A reason is required to set a hold: {\"reason\": …, \"until\": …}", List.of());
         }
-        return HoldView.of(holds.set(
+        return HoldView.of(holds.setHold(
                 HoldScope.parse(scope),
                 order.reason(),
                 Optional.ofNullable(order.until()),
@@ -92,6 +92,6 @@ class HoldsResource {
     @Path("/{scope: .+}")
     @Operation(summary = "Remove a hold. Repeating the request does no harm")
     public void remove(@PathParam("scope") String scope) {
-        holds.remove(HoldScope.parse(scope), caller.actor());
+        holds.removeHold(HoldScope.parse(scope), caller.actor());
     }
 }

@@ -7,15 +7,15 @@ import io.convoy.api.http.Preconditions;
 import io.convoy.api.http.YesOrNo;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.form.OwnersZone;
-import io.convoy.program.form.ProgramForm;
-import io.convoy.program.form.ProgramPlaces;
+import io.convoy.program.form.CalendarDefaultZone;
+import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.form.ProgramProblemLocator;
 import io.convoy.program.form.Selection;
 import io.convoy.program.model.ImportedCalendar;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Selector;
 import io.convoy.wave.people.ProgramChange;
-import io.convoy.wave.people.Programs;
+import io.convoy.wave.people.ProgramService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -48,12 +48,12 @@ class ProgramResource {
 
     private static final String YAML = "application/yaml";
 
-    private final Programs programs;
+    private final ProgramService programs;
     private final CallerIdentity caller;
     private final Supplier<Boolean> requiresIfMatch;
 
     ProgramResource(
-            Programs programs,
+            ProgramService programs,
             CallerIdentity caller,
             @ConfigProperty(name = "convoy.api.require-if-match", defaultValue = "false")
                     Supplier<Boolean> requiresIfMatch) {
@@ -67,22 +67,22 @@ class ProgramResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "The program. The ETag is its version; there is none before the first one")
     public Response json() {
-        return json(programs.program());
+        return json(programs.readProgram());
     }
 
     @GET
     @Needs(Permission.FLEET_READ)
     @Produces(YAML)
     public Response yaml() {
-        Programs.Versioned program = programs.program();
-        return answer(program, ProgramForm.yaml(program.program()));
+        ProgramService.VersionedProgram program = programs.readProgram();
+        return answer(program, ProgramSerializer.toYaml(program.program()));
     }
 
-    private static Response json(Programs.Versioned program) {
-        return answer(program, ProgramForm.json(program.program()));
+    private static Response json(ProgramService.VersionedProgram program) {
+        return answer(program, ProgramSerializer.toJson(program.program()));
     }
 
-    private static Response answer(Programs.Versioned program, String text) {
+    private static Response answer(ProgramService.VersionedProgram program, String text) {
         Response.ResponseBuilder answer = Response.ok(text);
         return program.version() == 0
                 ? answer.build()
@@ -95,7 +95,7 @@ class ProgramResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "How many clusters each selector of the program matches now")
     public Page<Selection> selections() {
-        return new Page<>(programs.selections(), null);
+        return new Page<>(programs.listSelections(), null);
     }
 
     @GET
@@ -103,7 +103,7 @@ class ProgramResource {
     @Path("/calendars")
     @Produces(MediaType.APPLICATION_JSON)
     public Page<ImportedCalendar> calendars() {
-        return new Page<>(programs.calendars(), null);
+        return new Page<>(programs.listCalendars(), null);
     }
 
     @GET
@@ -111,7 +111,7 @@ class ProgramResource {
     @Path("/calendars/{name}")
     @Produces(MediaType.APPLICATION_JSON)
     public ImportedCalendar calendar(@PathParam("name") String name) {
-        return programs.calendars().stream()
+        return programs.listCalendars().stream()
                 .filter(calendar -> calendar.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Refusal.notFound("There is no calendar '" + name + "'"));
@@ -147,11 +147,11 @@ class ProgramResource {
         if (!asWindow && as != null && !as.equals("freeze")) {
             throw Refusal.invalid("as is freeze or window, not '" + as + "'", List.of());
         }
-        Programs.CalendarOrder order = new Programs.CalendarOrder(
+        ProgramService.CalendarImport order = new ProgramService.CalendarImport(
                 text,
                 name,
                 Optional.ofNullable(select).map(ProgramResource::selector),
-                timeZone == null ? OwnersZone.of(text) : zone(timeZone),
+                timeZone == null ? CalendarDefaultZone.determine(text) : zone(timeZone),
                 YesOrNo.of("allowEmpty", allowEmpty));
         return json(programs.importCalendar(order, asWindow, caller.actor()));
     }
@@ -188,13 +188,13 @@ class ProgramResource {
             @QueryParam("allowEmpty") @Nullable String allowEmpty,
             @QueryParam("comment") @Nullable String comment,
             String document) {
-        Optional<Long> over = preconditions.over(programs.program().version(), requiresIfMatch.get());
-        Program program = ProgramForm.read(document);
+        Optional<Long> over = preconditions.over(programs.readProgram().version(), requiresIfMatch.get());
+        Program program = ProgramSerializer.parse(document);
         ProgramChange change = new ProgramChange(
                 program,
                 over,
                 YesOrNo.of("allowEmpty", allowEmpty),
                 Optional.ofNullable(comment).orElse(""));
-        return ProgramPlaces.located(document, () -> json(programs.replace(change, caller.actor())));
+        return ProgramProblemLocator.withProblemLocations(document, () -> json(programs.replaceProgram(change, caller.actor())));
     }
 }

@@ -29,7 +29,7 @@ class ProgressResource {
             summary =
                     "Progress of each wave: how many clusters are in which state, what is missing, and when it will end")
     public Page<WaveSummary> waves() {
-        return new Page<>(progress.waves(), null);
+        return new Page<>(progress.summarizeWaves(), null);
     }
 
     @GET
@@ -37,6 +37,6 @@ class ProgressResource {
     @Path("/limits")
     @Operation(summary = "How much of each limit is in use, and whether it is reached")
     public Page<LimitUse> limits() {
-        return new Page<>(progress.limits(), null);
+        return new Page<>(progress.listLimitUsage(), null);
     }
 }

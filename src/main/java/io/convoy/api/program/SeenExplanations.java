@@ -4,7 +4,7 @@ import io.convoy.api.http.CallerRights;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.wave.people.Explanation;
-import io.convoy.wave.people.Explanations;
+import io.convoy.wave.people.ClusterExplainer;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
@@ -14,11 +14,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 public class SeenExplanations {
 
-    private final Explanations explanations;
+    private final ClusterExplainer explanations;
     private final InventoryStore inventory;
     private final CallerRights rights;
 
-    SeenExplanations(Explanations explanations, InventoryStore inventory, CallerRights rights) {
+    SeenExplanations(ClusterExplainer explanations, InventoryStore inventory, CallerRights rights) {
         this.explanations = explanations;
         this.inventory = inventory;
         this.rights = rights;
@@ -26,7 +26,7 @@ public class SeenExplanations {
 
     public Explanation of(ClusterName name) {
         inventory.get(name);
-        Explanation why = explanations.of(name);
+        Explanation why = explanations.explain(name);
         return rights.seeAll() ? why : Discretion.discreet(why, rights::told);
     }
 }

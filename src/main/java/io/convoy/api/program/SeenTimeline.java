@@ -7,7 +7,7 @@ import io.convoy.identity.roles.FleetLocation;
 import io.convoy.program.times.Span;
 import io.convoy.wave.timeline.CalendarEntry;
 import io.convoy.wave.timeline.Timeline;
-import io.convoy.wave.timeline.Timelines;
+import io.convoy.wave.timeline.TimelineService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
@@ -28,23 +28,23 @@ public class SeenTimeline {
      */
     private static final Duration LITTLE_PATIENCE = Duration.ofMillis(300);
 
-    private final Timelines timelines;
+    private final TimelineService timelines;
     private final CallerIdentity caller;
     private final CallerRights rights;
 
-    SeenTimeline(Timelines timelines, CallerIdentity caller, CallerRights rights) {
+    SeenTimeline(TimelineService timelines, CallerIdentity caller, CallerRights rights) {
         this.timelines = timelines;
         this.caller = caller;
         this.rights = rights;
     }
 
     public Timeline present(Span view) {
-        return Discretion.part(timelines.present(view, PATIENCE), rights);
+        return Discretion.part(timelines.currentTimeline(view, PATIENCE), rights);
     }
 
     /** Returns the expected end of the program, or UNKNOWN if the caller may not see the whole fleet. */
     public Timeline.Outcome end() {
-        return rights.seeAll() ? timelines.end(LITTLE_PATIENCE) : Timeline.Outcome.UNKNOWN;
+        return rights.seeAll() ? timelines.forecastEnd(LITTLE_PATIENCE) : Timeline.Outcome.UNKNOWN;
     }
 
     /**
@@ -52,7 +52,7 @@ public class SeenTimeline {
      */
     public List<CalendarEntry> days(Span view) {
         boolean all = caller.grants().allows(Permission.CALENDAR_READ, FleetLocation.FLEET);
-        return CalendarEntry.of(timelines.present(view, PATIENCE), view).stream()
+        return CalendarEntry.listInRange(timelines.currentTimeline(view, PATIENCE), view).stream()
                 .filter(entry -> all || isSeen(entry))
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.convoy.api.http.Needs;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.convoy.wave.people.ProgramProgress;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -19,11 +19,11 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 class StandingResource {
 
     private final ProgramProgress progress;
-    private final Holds holds;
+    private final HoldService holds;
     private final InventoryStore inventory;
     private final CallerRights rights;
 
-    StandingResource(ProgramProgress progress, Holds holds, InventoryStore inventory, CallerRights rights) {
+    StandingResource(ProgramProgress progress, HoldService holds, InventoryStore inventory, CallerRights rights) {
         this.progress = progress;
         this.holds = holds;
         this.inventory = inventory;
@@ -36,11 +36,11 @@ class StandingResource {
     public Standing standing(@PathParam("name") ClusterName name) {
         inventory.get(name);
         return new Standing(
-                progress.window(name),
-                holds.standing(name).stream().map(this::view).toList());
+                progress.currentWindow(name),
+                holds.listActive(name).stream().map(this::view).toList());
     }
 
-    private HoldView view(Holds.Standing standing) {
+    private HoldView view(HoldService.ActiveHold standing) {
         HoldView view = HoldView.of(standing);
         return HoldsResource.isVisible(standing.hold().scope(), rights) ? view : Discretion.discreet(view);
     }

@@ -2,7 +2,7 @@ package io.convoy.api.program;
 
 import io.convoy.api.http.Needs;
 import io.convoy.identity.roles.Permission;
-import io.convoy.wave.timeline.Trends;
+import io.convoy.wave.timeline.TrendStore;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -14,14 +14,14 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class TrendResource {
 
-    private final Trends trends;
+    private final TrendStore trends;
 
-    TrendResource(Trends trends) {
+    TrendResource(TrendStore trends) {
         this.trends = trends;
     }
 
     /** The hourly samples of the forecast end and of limit usage, oldest first. */
-    public record TrendBody(List<Trends.EndSample> ends, List<Trends.LimitSample> limits) {}
+    public record TrendBody(List<TrendStore.EndSample> ends, List<TrendStore.LimitSample> limits) {}
 
     @GET
     @Needs(Permission.FLEET_READ)
@@ -29,6 +29,6 @@ class TrendResource {
             summary = "The program's likely end and the use of each limit, for each hour of the last week",
             description = "Convoy takes a sample every ten minutes. Hours in which a limit was unused are left out")
     public TrendBody trend() {
-        return new TrendBody(trends.ends(), trends.limits());
+        return new TrendBody(trends.listEndSamples(), trends.listLimitSamples());
     }
 }

@@ -4,7 +4,7 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.wave.people.ProgramVersions;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
@@ -32,7 +32,7 @@ class VersionsResource {
     @Operation(summary = "All versions of the program, newest first")
     public Page<ProgramVersions.Version> list(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
-        return Paging.of(limit, after).of(versions.all(), version -> String.valueOf(version.version()));
+        return Paging.of(limit, after).of(versions.listVersions(), version -> String.valueOf(version.version()));
     }
 
     @GET
@@ -41,7 +41,7 @@ class VersionsResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(summary = "One version, as JSON or application/yaml")
     public String json(@PathParam("version") long version) {
-        return ProgramForm.json(versions.program(version));
+        return ProgramSerializer.toJson(versions.readProgram(version));
     }
 
     @GET
@@ -49,6 +49,6 @@ class VersionsResource {
     @Path("/{version}")
     @Produces("application/yaml;qs=0.9")
     public String yaml(@PathParam("version") long version) {
-        return ProgramForm.yaml(versions.program(version));
+        return ProgramSerializer.toYaml(versions.readProgram(version));
     }
 }

@@ -6,7 +6,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.program.decide.Phase;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.admission.WaveReports.ClusterReport;
-import io.convoy.wave.admission.Waves;
+import io.convoy.wave.admission.WaveService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
@@ -17,12 +17,12 @@ import java.util.List;
 @ApplicationScoped
 public class WaveOrders {
 
-    private final Waves waves;
+    private final WaveService waves;
     private final WaveReports reports;
     private final CallerIdentity caller;
     private final FourEyes fourEyes;
 
-    WaveOrders(Waves waves, WaveReports reports, CallerIdentity caller, FourEyes fourEyes) {
+    WaveOrders(WaveService waves, WaveReports reports, CallerIdentity caller, FourEyes fourEyes) {
         this.waves = waves;
         this.reports = reports;
         this.caller = caller;
@@ -31,24 +31,24 @@ public class WaveOrders {
 
     public void start(String wave) {
         fourEyes.beforeStart(() -> clustersToStart(wave));
-        waves.start(wave, caller.actor());
+        waves.startWave(wave, caller.actor());
     }
 
     public void pause(String wave) {
-        waves.pause(wave, caller.actor());
+        waves.pauseWave(wave, caller.actor());
     }
 
     public void resume(String wave) {
         fourEyes.beforeStart(() -> clustersToStart(wave));
-        waves.resume(wave, caller.actor());
+        waves.resumeWave(wave, caller.actor());
     }
 
     public void abort(String wave) {
-        waves.abort(wave, caller.actor());
+        waves.abortWave(wave, caller.actor());
     }
 
     private List<ClusterName> clustersToStart(String wave) {
-        return reports.all().stream()
+        return reports.listReports().stream()
                 .filter(report -> report.name().equals(wave))
                 .flatMap(report -> report.clusters().stream())
                 .filter(report -> report.progress() == Phase.NOT_STARTED)

@@ -41,8 +41,8 @@ class WavesResource {
     /** Returns the waves that the caller may see, each reduced to the caller's clusters. */
     private List<WaveReport> seen() {
         return rights.seeAll()
-                ? reports.all()
-                : reports.all().stream()
+                ? reports.listReports()
+                : reports.listReports().stream()
                         .map(report -> Discretion.part(report, rights))
                         .filter(report -> !report.clusters().isEmpty() || rights.seeWave(report.name()))
                         .toList();

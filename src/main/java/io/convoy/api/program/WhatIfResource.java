@@ -4,13 +4,13 @@ import io.convoy.api.http.Needs;
 import io.convoy.api.http.Page;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.form.ProgramForm;
-import io.convoy.program.form.ProgramPlaces;
+import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.form.ProgramProblemLocator;
 import io.convoy.program.model.Program;
 import io.convoy.simulation.forecast.LimitCost;
-import io.convoy.wave.people.Programs;
+import io.convoy.wave.people.ProgramService;
 import io.convoy.wave.timeline.Trial;
-import io.convoy.wave.timeline.Trials;
+import io.convoy.wave.timeline.WhatIfService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 @Blocking
 class WhatIfResource {
 
-    private final Trials trials;
-    private final Programs programs;
+    private final WhatIfService trials;
+    private final ProgramService programs;
 
-    WhatIfResource(Trials trials, Programs programs) {
+    WhatIfResource(WhatIfService trials, ProgramService programs) {
         this.trials = trials;
         this.programs = programs;
     }
@@ -57,10 +57,10 @@ class WhatIfResource {
             if (changes.isEmpty()) {
                 throw Refusal.invalidAt("/changes", "Say what to change: {\"changes\": [\"limits.clusters=12\"]}");
             }
-            return trials.of(programs.program().program(), changes);
+            return trials.evaluate(programs.readProgram().program(), changes);
         }
-        Program program = ProgramForm.read(document);
-        return ProgramPlaces.located(document, () -> trials.of(program, changes));
+        Program program = ProgramSerializer.parse(document);
+        return ProgramProblemLocator.withProblemLocations(document, () -> trials.evaluate(program, changes));
     }
 
     @GET
@@ -68,6 +68,6 @@ class WhatIfResource {
     @Path("/costs")
     @Operation(summary = "How much sooner the program would end without each of its limits and rules")
     public Page<LimitCost> costs() {
-        return new Page<>(trials.costs(), null);
+        return new Page<>(trials.estimateRuleCosts(), null);
     }
 }

@@ -14,7 +14,7 @@ import io.convoy.cli.output.ImportReport;
 import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.PlanDifferenceWords;
 import io.convoy.cli.output.Session;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.wave.people.ProgramVersions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class DiffCommand {
         ConvoyClient convoy = session.convoy();
         List<String> present = lines(convoy.getAs("/program", YAML));
         if (one != null && !isVersion(one)) {
-            String asked = ProgramForm.yaml(ProgramForm.read(Files.readString(readable(one))));
+            String asked = ProgramSerializer.toYaml(ProgramSerializer.parse(Files.readString(readable(one))));
             return told(session, LineDifference.of(present, lines(asked)));
         }
         List<String> before = version(convoy, one == null ? previous(convoy) : one);

@@ -7,18 +7,18 @@ import io.convoy.cli.output.SimulationReport;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.DurationModel;
-import io.convoy.program.selection.Subject;
-import io.convoy.simulation.forecast.Forecast;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.simulation.forecast.MonteCarloForecast;
 import io.convoy.simulation.forecast.LimitCost;
-import io.convoy.simulation.forecast.OrderSearch;
-import io.convoy.simulation.forecast.Proposal;
-import io.convoy.simulation.forecast.Rehearsal;
-import io.convoy.simulation.forecast.WhatIf;
-import io.convoy.simulation.run.Odds;
+import io.convoy.simulation.forecast.ClusterOrderOptimizer;
+import io.convoy.simulation.forecast.ProgramProposer;
+import io.convoy.simulation.forecast.DetailedSimulation;
+import io.convoy.simulation.forecast.ProgramPatcher;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.Simulator;
 import java.io.IOException;
@@ -100,29 +100,29 @@ final class SimulateCommand implements Callable<Integer> {
         }
         Fleet fleet = fleet();
         if (propose) {
-            out.print(ProgramForm.yaml(proposal(fleet)));
+            out.print(ProgramSerializer.toYaml(proposal(fleet)));
             out.flush();
             return 0;
         }
         Program asked = program(fleet);
         Scenario scenario = scenario(asked, fleet);
         SimulationReport report = new SimulationReport(out, scenario.roster());
-        Rehearsal expected = Rehearsal.of(scenario.with(Odds.NONE), seed);
-        report.begins(fleet.name(), scenario.begin().now());
+        DetailedSimulation expected = DetailedSimulation.of(scenario.withRandomness(RandomnessModel.DETERMINISTIC), seed);
+        report.begins(fleet.name(), scenario.initialSituation().now());
         SimulationProgress progress = new SimulationProgress(out, runs);
-        Forecast forecast = Forecast.of(scenario, runs, seed, progress::one);
+        MonteCarloForecast forecast = MonteCarloForecast.of(scenario, runs, seed, progress::one);
         progress.finish();
-        report.waves(expected.outcome(), forecast);
+        report.waves(expected.result(), forecast);
         report.chain(expected);
-        report.costs(LimitCost.of(
-                asked, variant -> Simulator.run(scenario(variant, fleet).with(Odds.NONE), seed)
-                        .length()));
+        report.costs(LimitCost.estimateAll(
+                asked, variant -> Simulator.simulate(scenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)
+                        .duration()));
         report.left(expected);
         draw(out, expected);
         return 0;
     }
 
-    private void draw(PrintWriter out, Rehearsal expected) throws IOException {
+    private void draw(PrintWriter out, DetailedSimulation expected) throws IOException {
         if (gantt != null) {
             Files.writeString(gantt, SimulationChart.render(expected));
             out.println("Drawn: " + gantt);
@@ -139,17 +139,17 @@ final class SimulateCommand implements Callable<Integer> {
 
     private Program program(Fleet fleet) throws IOException {
         Program asked = program == null
-                ? Proposal.of(subjects(fleet, DurationModel.USUAL))
-                : ProgramForm.read(new String(content(program), java.nio.charset.StandardCharsets.UTF_8));
+                ? ProgramProposer.propose(subjects(fleet, DurationModel.DEFAULT))
+                : ProgramSerializer.parse(new String(content(program), java.nio.charset.StandardCharsets.UTF_8));
         for (String change : changes) {
-            asked = WhatIf.changed(asked, change);
+            asked = ProgramPatcher.applyChange(asked, change);
         }
         return asked;
     }
 
     private Program proposal(Fleet fleet) throws IOException {
         Program asked = program(fleet);
-        return program == null ? asked : OrderSearch.soonest(asked, subjects(fleet, asked.paceOrUsual()), begin());
+        return program == null ? asked : ClusterOrderOptimizer.optimize(asked, subjects(fleet, asked.durationModelOrDefault()), begin());
     }
 
     private Instant begin() {
@@ -166,16 +166,16 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private Scenario scenario(Program of, Fleet fleet) {
-        Roster roster = Roster.of(of, subjects(fleet, of.paceOrUsual()));
-        if (!roster.ring().isEmpty()) {
-            throw new IllegalStateException("These clusters would wait for each other forever: " + roster.ring());
+        ProgramRoster roster = ProgramRoster.of(of, subjects(fleet, of.durationModelOrDefault()));
+        if (!roster.findDependencyCycle().isEmpty()) {
+            throw new IllegalStateException("These clusters would wait for each other forever: " + roster.findDependencyCycle());
         }
-        return Scenario.whole(roster, begin(), Odds.USUAL);
+        return Scenario.fromStart(roster, begin(), RandomnessModel.DEFAULT);
     }
 
-    private static List<Subject> subjects(Fleet fleet, DurationModel pace) {
+    private static List<SchedulingSubject> subjects(Fleet fleet, DurationModel pace) {
         return fleet.clusters().stream()
-                .map(cluster -> Subject.of(cluster, pace))
+                .map(cluster -> SchedulingSubject.of(cluster, pace))
                 .toList();
     }
 }

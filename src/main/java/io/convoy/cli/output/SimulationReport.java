@@ -1,13 +1,13 @@
 package io.convoy.cli.output;
 
-import io.convoy.program.decide.Roster;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.Wave;
 import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.simulation.forecast.Forecast;
+import io.convoy.simulation.forecast.MonteCarloForecast;
 import io.convoy.simulation.forecast.LimitCost;
-import io.convoy.simulation.forecast.Percentiles;
-import io.convoy.simulation.forecast.Rehearsal;
-import io.convoy.simulation.run.Simulated;
+import io.convoy.simulation.forecast.TimePercentiles;
+import io.convoy.simulation.forecast.DetailedSimulation;
+import io.convoy.simulation.run.SimulationResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,9 +26,9 @@ public final class SimulationReport {
     private static final int MOST_LEFT = 10;
 
     private final PrintWriter out;
-    private final Roster roster;
+    private final ProgramRoster roster;
 
-    public SimulationReport(PrintWriter out, Roster roster) {
+    public SimulationReport(PrintWriter out, ProgramRoster roster) {
         this.out = out;
         this.roster = roster;
     }
@@ -40,30 +40,30 @@ public final class SimulationReport {
         out.flush();
     }
 
-    public void waves(Simulated expected, Forecast forecast) {
+    public void waves(SimulationResult expected, MonteCarloForecast forecast) {
         Table table = new Table(List.of("wave", "clusters", "ends as expected", "P50", "P80", "P90"));
         for (Wave wave : roster.program().waves()) {
             long clusters = roster.members().stream()
                     .filter(member -> member.wave().name().equals(wave.name()))
                     .count();
-            String end = expected.finishOf(wave.name()).map(MINUTE::format).orElse("never");
+            String end = expected.waveCompletionTime(wave.name()).map(MINUTE::format).orElse("never");
             table.row(row(
                     wave.name(),
                     clusters,
                     end,
                     java.util.Objects.requireNonNull(forecast.waves().get(wave.name()))));
         }
-        String end = expected.left().isEmpty() ? MINUTE.format(expected.end()) : "never";
+        String end = expected.unfinished().isEmpty() ? MINUTE.format(expected.lastEnd()) : "never";
         table.row(row("the program", roster.size(), end, forecast.end()));
         show(table);
-        if (forecast.unfinished() > 0) {
+        if (forecast.unfinishedCount() > 0) {
             out.printf(
                     "In %d of %d simulated programs some cluster never ended.%n%n",
-                    forecast.unfinished(), forecast.runs());
+                    forecast.unfinishedCount(), forecast.simulationCount());
         }
     }
 
-    private static List<String> row(String name, long clusters, String end, Percentiles percentiles) {
+    private static List<String> row(String name, long clusters, String end, TimePercentiles percentiles) {
         return List.of(
                 name,
                 Long.toString(clusters),
@@ -73,10 +73,10 @@ public final class SimulationReport {
                 day(percentiles.p90()));
     }
 
-    public void chain(Rehearsal expected) {
+    public void chain(DetailedSimulation expected) {
         out.println("The critical chain: each waited for the one above it.");
         Table table = new Table(List.of("cluster", "from", "to", "waited for"));
-        for (ChainLink link : expected.chain()) {
+        for (ChainLink link : expected.criticalChain()) {
             table.row(List.of(
                     link.cluster().value(), MINUTE.format(link.start()), MINUTE.format(link.end()), link.waitedFor()));
         }
@@ -92,13 +92,13 @@ public final class SimulationReport {
         show(table);
     }
 
-    public void left(Rehearsal expected) {
-        if (expected.left().isEmpty()) {
+    public void left(DetailedSimulation expected) {
+        if (expected.unfinishedReasons().isEmpty()) {
             return;
         }
-        out.printf("%d clusters never end:%n", expected.left().size());
+        out.printf("%d clusters never end:%n", expected.unfinishedReasons().size());
         Table table = new Table(List.of("cluster", "blocked by"));
-        expected.left().entrySet().stream()
+        expected.unfinishedReasons().entrySet().stream()
                 .limit(MOST_LEFT)
                 .forEach(one -> table.row(List.of(one.getKey(), one.getValue())));
         show(table);

@@ -1,15 +1,15 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.ClusterThen;
-import io.convoy.history.past.ClusterThen.Approved;
-import io.convoy.history.past.Grace;
-import io.convoy.history.past.RunThen;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedCluster;
+import io.convoy.history.past.ReplayedCluster.RecordedApproval;
+import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks that a run starts only with an active approval of exactly the plan that it executes. */
-final class ApprovalRule implements Rule {
+final class ApprovalRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -17,33 +17,33 @@ final class ApprovalRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (!act.is(Act.ADMITTED)) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.RUN_ADMITTED)) {
             return List.of();
         }
-        String plan = act.text("plan");
-        Optional<String> created = past.run(act).map(RunThen::planDigest).filter(digest -> !digest.equals(plan));
-        if (created.isPresent()) {
-            return List.of("its run was created for plan " + created.get() + " and admitted for plan " + plan);
+        String planDigest = event.detailText("plan");
+        Optional<String> mismatchedDigest = state.findActiveRun(event).map(ReplayedRun::planDigest).filter(digest -> !digest.equals(planDigest));
+        if (mismatchedDigest.isPresent()) {
+            return List.of("its run was created for plan " + mismatchedDigest.get() + " and admitted for plan " + planDigest);
         }
-        Optional<ClusterThen> cluster = past.known(act.cluster());
-        Optional<Approved> stands = cluster.flatMap(ClusterThen::approved);
-        Optional<Approved> before = cluster.flatMap(ClusterThen::approvedBefore);
-        boolean approved = stands.filter(one -> one.digest().equals(plan)).isPresent()
-                || before.filter(one -> one.digest().equals(plan) && hasJustEnded(one, act))
+        Optional<ReplayedCluster> cluster = state.findCluster(event.cluster());
+        Optional<RecordedApproval> activeApproval = cluster.flatMap(ReplayedCluster::activeApproval);
+        Optional<RecordedApproval> previousApproval = cluster.flatMap(ReplayedCluster::previousApproval);
+        boolean isApproved = activeApproval.filter(approval -> approval.digest().equals(planDigest)).isPresent()
+                || previousApproval.filter(approval -> approval.digest().equals(planDigest) && endedWithinGracePeriod(approval, event))
                         .isPresent();
-        return approved ? List.of() : List.of("starts plan " + plan + " although " + why(stands, before));
+        return isApproved ? List.of() : List.of("starts plan " + planDigest + " although " + describeMissingApproval(activeApproval, previousApproval));
     }
 
-    private static boolean hasJustEnded(Approved one, Act act) {
-        return one.endedBy()
-                .filter(end -> !end.at().plus(Grace.OF_DECISIONS).isBefore(act.at()))
+    private static boolean endedWithinGracePeriod(RecordedApproval approval, HistoryEvent event) {
+        return approval.endedBy()
+                .filter(end -> !end.at().plus(GracePeriods.DECISION).isBefore(event.at()))
                 .isPresent();
     }
 
-    private static String why(Optional<Approved> stands, Optional<Approved> before) {
-        return stands.map(other -> "the plan that is approved is " + other.digest())
-                .or(() -> before.flatMap(Approved::endedBy).map(end -> "its approval was withdrawn by " + end.place()))
+    private static String describeMissingApproval(Optional<RecordedApproval> activeApproval, Optional<RecordedApproval> previousApproval) {
+        return activeApproval.map(other -> "the plan that is approved is " + other.digest())
+                .or(() -> previousApproval.flatMap(RecordedApproval::endedBy).map(end -> "its approval was withdrawn by " + end.describeEntry()))
                 .orElse("no plan of it was approved");
     }
 }

@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.ClusterThen;
-import io.convoy.history.past.Grace;
-import io.convoy.history.past.SubjectThen;
-import io.convoy.history.past.WaveThen;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedCluster;
+import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.RecordedWave;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * cluster's attributes only once it is admitted, so a first admission is also checked against earlier clusters that
  * should have waited for it.
  */
-final class DependencyRule implements Rule {
+final class DependencyRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -23,48 +23,48 @@ final class DependencyRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (!act.is(Act.ADMITTED) || past.program().dependencies().isEmpty()) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.RUN_ADMITTED) || state.program().dependencies().isEmpty()) {
             return List.of();
         }
-        SubjectThen subject = SubjectThen.of(act);
-        boolean isNew = past.cluster(act.cluster()).lastAdmission() == 0;
-        return Stream.concat(tooSoon(subject, act, past), isNew ? tooLate(subject, past) : Stream.of())
+        RecordedClusterAttributes cluster = RecordedClusterAttributes.of(event);
+        boolean isFirstAdmission = state.getOrCreateCluster(event.cluster()).lastAdmissionSequence() == 0;
+        return Stream.concat(findUnfinishedPrerequisites(cluster, event, state), isFirstAdmission ? findPrematureDependents(cluster, state) : Stream.of())
                 .toList();
     }
 
-    private static Stream<String> tooSoon(SubjectThen subject, Act act, Past past) {
-        return past.clusters().stream()
-                .filter(first -> !hasSoaked(first, act.at(), past))
-                .filter(first -> first.subject()
-                        .filter(other -> binds(past, subject, other))
+    private static Stream<String> findUnfinishedPrerequisites(RecordedClusterAttributes cluster, HistoryEvent event, ReplayState state) {
+        return state.clusters().stream()
+                .filter(prerequisite -> !hasFinishedSoak(prerequisite, event.at(), state))
+                .filter(prerequisite -> prerequisite.attributes()
+                        .filter(other -> dependsOn(state, cluster, other))
                         .isPresent())
-                .map(first -> "starts before " + first.name() + ", which it comes after, has moved and soaked");
+                .map(prerequisite -> "starts before " + prerequisite.name() + ", which it comes after, has moved and soaked");
     }
 
-    private static Stream<String> tooLate(SubjectThen subject, Past past) {
-        return past.clusters().stream()
-                .filter(waiting -> waiting.lastAdmission() > past.lastChange())
-                .filter(waiting -> waiting.subject()
-                        .filter(other -> binds(past, other, subject))
+    private static Stream<String> findPrematureDependents(RecordedClusterAttributes cluster, ReplayState state) {
+        return state.clusters().stream()
+                .filter(dependent -> dependent.lastAdmissionSequence() > state.lastChangeSequence())
+                .filter(dependent -> dependent.attributes()
+                        .filter(other -> dependsOn(state, other, cluster))
                         .isPresent())
-                .map(waiting -> waiting.name() + ", which comes after it, was admitted before, by entry "
-                        + waiting.lastAdmission());
+                .map(dependent -> dependent.name() + ", which comes after it, was admitted before, by entry "
+                        + dependent.lastAdmissionSequence());
     }
 
-    private static boolean binds(Past past, SubjectThen waiting, SubjectThen first) {
-        return past.program().dependencies().stream().anyMatch(one -> one.binds(waiting, first))
-                && past.program().waveOf(waiting).isPresent()
-                && past.program().waveOf(first).isPresent();
+    private static boolean dependsOn(ReplayState state, RecordedClusterAttributes dependent, RecordedClusterAttributes prerequisite) {
+        return state.program().dependencies().stream().anyMatch(dependency -> dependency.appliesTo(dependent, prerequisite))
+                && state.program().findWaveOf(dependent).isPresent()
+                && state.program().findWaveOf(prerequisite).isPresent();
     }
 
-    private static boolean hasSoaked(ClusterThen first, Instant at, Past past) {
-        Duration soak = first.subject()
-                .flatMap(past.program()::waveOf)
-                .map(WaveThen::clusterSoak)
+    private static boolean hasFinishedSoak(ReplayedCluster prerequisite, Instant at, ReplayState state) {
+        Duration soak = prerequisite.attributes()
+                .flatMap(state.program()::findWaveOf)
+                .map(RecordedWave::clusterSoak)
                 .orElse(Duration.ZERO);
-        return first.succeededAt()
-                .filter(end -> !end.plus(soak).minus(Grace.OF_DECISIONS).isAfter(at))
+        return prerequisite.succeededAt()
+                .filter(end -> !end.plus(soak).minus(GracePeriods.DECISION).isAfter(at))
                 .isPresent();
     }
 }

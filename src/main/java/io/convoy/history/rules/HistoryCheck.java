@@ -1,7 +1,7 @@
 package io.convoy.history.rules;
 
 import io.convoy.audit.AuditEntry;
-import io.convoy.history.past.Act;
+import io.convoy.history.past.HistoryEvent;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -17,39 +17,39 @@ import java.util.List;
 public final class HistoryCheck {
 
     /** The maximum number of violations that a report lists. Further ones are only counted. */
-    public static final int MOST_TOLD = 200;
+    public static final int MAX_REPORTED_VIOLATIONS = 200;
 
-    private static final List<Rule> RULES = List.of(
-            new OneRunRule(),
-            new AdmittedRule(),
+    private static final List<HistoryRule> RULES = List.of(
+            new SingleActiveRunRule(),
+            new AdmittedRunRule(),
             new ApprovalRule(),
-            new AgainRule(),
+            new RestartAuthorizationRule(),
             new HoldRule(),
             new WaveRule(),
             new WaveOrderRule(),
             new PilotRule(),
             new DependencyRule(),
-            new OpenTimeRule(),
+            new ChangeWindowRule(),
             new LimitRule(),
-            new PastReturnRule(),
-            new StandingRule(),
-            new OnceRule(),
+            new PointOfNoReturnLimitRule(),
+            new StoppedRunRule(),
+            new AttemptSequenceRule(),
             new SchemaFreezeRule(),
             new LeaseRule());
 
-    private final Past past = new Past();
-    private final Findings findings = Findings.none();
-    private long entries;
-    private long starts;
-    private long steps;
+    private final ReplayState state = new ReplayState();
+    private final ViolationCollector violations = ViolationCollector.empty();
+    private long entryCount;
+    private long startCount;
+    private long stepCount;
 
     /** Checks and applies the next audit entry. */
     public void add(AuditEntry entry) {
-        entries++;
+        entryCount++;
         try {
-            add(Act.of(entry));
+            checkAndApply(HistoryEvent.of(entry));
         } catch (IllegalArgumentException | DateTimeException e) {
-            findings.add(new Violation(
+            violations.add(new Violation(
                     entry.sequence(),
                     entry.act().at(),
                     entry.act().subject(),
@@ -63,23 +63,23 @@ public final class HistoryCheck {
      *
      * @param asOf the time up to which the audit log is complete
      */
-    public HistoryReport report(Instant asOf) {
-        Findings all = findings.copy();
-        RULES.forEach(rule -> rule.leftOver(past, asOf).forEach(all::add));
-        return new HistoryReport(entries, starts, steps, past.leases().taken(), all.count(), all.told());
+    public HistoryReport createReport(Instant asOf) {
+        ViolationCollector allViolations = violations.copy();
+        RULES.forEach(rule -> rule.findViolationsAtEnd(state, asOf).forEach(allViolations::add));
+        return new HistoryReport(entryCount, startCount, stepCount, state.leases().acquiredCount(), allViolations.count(), allViolations.retained());
     }
 
-    private void add(Act act) {
-        for (Rule rule : RULES) {
-            for (String what : rule.broken(act, past)) {
-                findings.add(new Violation(act.sequence(), act.at(), act.cluster(), rule.name(), what));
+    private void checkAndApply(HistoryEvent event) {
+        for (HistoryRule rule : RULES) {
+            for (String message : rule.findViolations(event, state)) {
+                violations.add(new Violation(event.sequence(), event.at(), event.cluster(), rule.name(), message));
             }
         }
-        if (act.is(Act.ADMITTED)) {
-            starts++;
-        } else if (act.is(Act.BEGUN)) {
-            steps++;
+        if (event.hasAction(HistoryEvent.RUN_ADMITTED)) {
+            startCount++;
+        } else if (event.hasAction(HistoryEvent.STEP_BEGUN)) {
+            stepCount++;
         }
-        past.add(act);
+        state.apply(event);
     }
 }

@@ -12,13 +12,13 @@ import java.util.List;
  * @param violations the first violations, up to {@link HistoryCheck#MAX_REPORTED_VIOLATIONS}
  */
 public record HistoryReport(
-        long entries, long starts, long steps, long leases, long found, List<Violation> violations) {
+        long entries, long starts, long steps, long leases, long violationCount, List<Violation> violations) {
 
     public HistoryReport {
         violations = List.copyOf(violations);
     }
 
-    public boolean clean() {
-        return found == 0;
+    public boolean isClean() {
+        return violationCount == 0;
     }
 }

@@ -1,14 +1,14 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.RunThen;
-import io.convoy.history.past.SubjectThen;
-import io.convoy.history.past.WaveThen;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedRun;
+import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.RecordedWave;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks that no run and no step starts while a hold applies to its cluster. */
-final class HoldRule implements Rule {
+final class HoldRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -16,25 +16,25 @@ final class HoldRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (past.holds().isEmpty()) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (state.holds().isEmpty()) {
             return List.of();
         }
-        if (act.is(Act.ADMITTED)) {
-            return ignored("starts", SubjectThen.of(act), act.text("wave"), act, past);
+        if (event.hasAction(HistoryEvent.RUN_ADMITTED)) {
+            return findIgnoredHolds("starts", RecordedClusterAttributes.of(event), event.detailText("wave"), event, state);
         }
-        Optional<RunThen.Admission> admission =
-                past.run(act).filter(run -> act.is(Act.BEGUN)).flatMap(RunThen::admission);
+        Optional<ReplayedRun.RecordedAdmission> admission =
+                state.findActiveRun(event).filter(run -> event.hasAction(HistoryEvent.STEP_BEGUN)).flatMap(ReplayedRun::admission);
         return admission
-                .map(run -> ignored("begins step " + act.text("step"), run.subject(), run.wave(), act, past))
+                .map(run -> findIgnoredHolds("begins step " + event.detailText("step"), run.attributes(), run.wave(), event, state))
                 .orElse(List.of());
     }
 
-    private static List<String> ignored(String does, SubjectThen subject, String wave, Act act, Past past) {
-        String presentWave = past.program().waveOf(subject).map(WaveThen::name).orElse(wave);
-        return past.holds().stream()
-                .filter(hold -> hold.standsAt(act.at()) && hold.covers(subject, presentWave))
-                .map(hold -> does + " under the hold on " + hold.scope() + " that was set by " + hold.setBy())
+    private static List<String> findIgnoredHolds(String activity, RecordedClusterAttributes cluster, String wave, HistoryEvent event, ReplayState state) {
+        String currentWave = state.program().findWaveOf(cluster).map(RecordedWave::name).orElse(wave);
+        return state.holds().stream()
+                .filter(hold -> hold.isActiveAt(event.at()) && hold.appliesTo(cluster, currentWave))
+                .map(hold -> activity + " under the hold on " + hold.scope() + " that was set by " + hold.setBy())
                 .toList();
     }
 }

@@ -1,16 +1,16 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.ClusterThen;
-import io.convoy.history.past.Grace;
-import io.convoy.history.past.Leases;
-import io.convoy.history.past.Leases.Lease;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedCluster;
+import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.ReplayedLeases;
+import io.convoy.history.past.ReplayedLeases.RecordedLease;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks that every lease of a run is released once the run has ended. */
-final class LeaseRule implements Rule {
+final class LeaseRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -19,41 +19,41 @@ final class LeaseRule implements Rule {
 
     /** Reports a run that acquires a lease that another run still holds. */
     @Override
-    public List<String> broken(Act act, Past past) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
         String kind =
-                switch (act.word()) {
-                    case "schema-freeze.requested" -> Leases.FREEZE;
-                    case "throttle.set" -> Leases.THROTTLE;
+                switch (event.action()) {
+                    case "schema-freeze.requested" -> ReplayedLeases.FREEZE;
+                    case "throttle.set" -> ReplayedLeases.THROTTLE;
                     default -> "";
                 };
-        return past.leases().on(act.cluster(), kind).stream()
-                .filter(held -> !held.run().equals(act.run()))
-                .map(held -> "run " + act.run() + " takes the " + kind + " that run " + held.run() + " holds since "
-                        + held.by().place())
+        return state.leases().findLease(event.cluster(), kind).stream()
+                .filter(lease -> !lease.run().equals(event.runId()))
+                .map(lease -> "run " + event.runId() + " takes the " + kind + " that run " + lease.run() + " holds since "
+                        + lease.acquiredBy().describeEntry())
                 .toList();
     }
 
     @Override
-    public List<Violation> leftOver(Past past, Instant asOf) {
-        return past.leases().open().stream()
-                .flatMap(lease -> left(lease, past, asOf).stream())
+    public List<Violation> findViolationsAtEnd(ReplayState state, Instant asOf) {
+        return state.leases().listOpenLeases().stream()
+                .flatMap(lease -> findUnreleasedLease(lease, state, asOf).stream())
                 .toList();
     }
 
-    private Optional<Violation> left(Lease lease, Past past, Instant asOf) {
-        Optional<ClusterThen> cluster = past.known(lease.cluster());
-        boolean goesOn = cluster.flatMap(ClusterThen::run)
+    private Optional<Violation> findUnreleasedLease(RecordedLease lease, ReplayState state, Instant asOf) {
+        Optional<ReplayedCluster> cluster = state.findCluster(lease.cluster());
+        boolean isRunActive = cluster.flatMap(ReplayedCluster::activeRun)
                 .filter(run -> run.id().equals(lease.run()))
                 .isPresent();
-        Act since = cluster.flatMap(ClusterThen::lastRun)
-                .filter(ending -> ending.run().equals(lease.run()))
-                .map(ClusterThen.Ending::by)
-                .orElse(lease.by());
-        if (goesOn || since.at().plus(Grace.OF_LEASES).isAfter(asOf)) {
+        HistoryEvent lastEvent = cluster.flatMap(ReplayedCluster::lastRunEnd)
+                .filter(runEnd -> runEnd.runId().equals(lease.run()))
+                .map(ReplayedCluster.RunEnd::event)
+                .orElse(lease.acquiredBy());
+        if (isRunActive || lastEvent.at().plus(GracePeriods.LEASE_RELEASE).isAfter(asOf)) {
             return Optional.empty();
         }
-        String what = "the " + lease.kind() + " of run " + lease.run() + ", taken by "
-                + lease.by().place() + ", was never released, and the run is not under way";
-        return Optional.of(new Violation(lease.by().sequence(), lease.by().at(), lease.cluster(), name(), what));
+        String message = "the " + lease.kind() + " of run " + lease.run() + ", taken by "
+                + lease.acquiredBy().describeEntry() + ", was never released, and the run is not under way";
+        return Optional.of(new Violation(lease.acquiredBy().sequence(), lease.acquiredBy().at(), lease.cluster(), name(), message));
     }
 }

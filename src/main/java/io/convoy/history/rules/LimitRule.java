@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.LimitThen;
-import io.convoy.history.past.LimitThen.Measured;
-import io.convoy.history.past.SubjectThen;
-import io.convoy.history.past.Tally;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.RecordedLimit;
+import io.convoy.history.past.RecordedLimit.LimitUnit;
+import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.DimensionUsage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
  * Checks that no admission exceeds a limit that applied at that time, in any dimension. Only admissions increase the
  * usage, so no limit is ever exceeded, except by runs that were already active when the limit was lowered.
  */
-final class LimitRule implements Rule {
+final class LimitRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -20,40 +20,40 @@ final class LimitRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (!act.is(Act.ADMITTED)) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.RUN_ADMITTED)) {
             return List.of();
         }
-        past.occupancy().settle(past.program(), act.at());
-        past.occupancy().noLongerSoaks(act.cluster());
-        SubjectThen subject = SubjectThen.of(act);
-        List<String> broken = new ArrayList<>();
-        for (LimitThen limit : past.program().limits()) {
-            if (limit.measured() != Measured.PAST_RETURN) {
-                broken.addAll(exceeded(limit, subject, past));
+        state.limitUsage().expireSoaks(state.program(), event.at());
+        state.limitUsage().cancelSoak(event.cluster());
+        RecordedClusterAttributes cluster = RecordedClusterAttributes.of(event);
+        List<String> violations = new ArrayList<>();
+        for (RecordedLimit limit : state.program().limits()) {
+            if (limit.unit() != LimitUnit.PAST_RETURN) {
+                violations.addAll(findExceededLimits(limit, cluster, state));
             }
         }
-        return broken;
+        return violations;
     }
 
-    private static List<String> exceeded(LimitThen limit, SubjectThen subject, Past past) {
-        long rate = past.program().nodeRate();
-        long takes = limit.takenBy(subject, rate);
-        return subject.in(limit.dimension()).stream()
-                .filter(value -> takes > 0 && limit.governs(value))
-                .filter(value -> used(limit, value, past) + takes > limit.most())
-                .map(value -> "starts above the " + limit.words(value) + ": " + used(limit, value, past)
-                        + " were taken, it takes " + takes + " more"
-                        + others(past.occupancy().of(limit.dimension(), value)))
+    private static List<String> findExceededLimits(RecordedLimit limit, RecordedClusterAttributes cluster, ReplayState state) {
+        long nodeRate = state.program().nodeRate();
+        long requiredAmount = limit.amountRequiredBy(cluster, nodeRate);
+        return cluster.valuesOf(limit.dimension()).stream()
+                .filter(value -> requiredAmount > 0 && limit.appliesTo(value))
+                .filter(value -> usedAmount(limit, value, state) + requiredAmount > limit.max())
+                .map(value -> "starts above the " + limit.describe(value) + ": " + usedAmount(limit, value, state)
+                        + " were taken, it takes " + requiredAmount + " more"
+                        + describeOtherClusters(state.limitUsage().usageOf(limit.dimension(), value)))
                 .toList();
     }
 
-    private static long used(LimitThen limit, String value, Past past) {
-        return limit.usedBy(
-                past.occupancy().of(limit.dimension(), value), past.program().nodeRate());
+    private static long usedAmount(RecordedLimit limit, String value, ReplayState state) {
+        return limit.amountUsedBy(
+                state.limitUsage().usageOf(limit.dimension(), value), state.program().nodeRate());
     }
 
-    private static String others(Tally tally) {
-        return tally.isEmpty() ? "" : " (there move or soak " + tally.names() + ")";
+    private static String describeOtherClusters(DimensionUsage usage) {
+        return usage.isEmpty() ? "" : " (there move or soak " + usage.describeClusters() + ")";
     }
 }

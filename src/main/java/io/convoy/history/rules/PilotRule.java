@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
 import io.convoy.base.DurationText;
-import io.convoy.history.past.Act;
-import io.convoy.history.past.ClusterThen;
-import io.convoy.history.past.Grace;
-import io.convoy.history.past.WaveThen;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedCluster;
+import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.RecordedWave;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * Checks that a wave's pilot clusters finish and soak before its other clusters start. It applies only if the wave
  * lists its pilots by name, because the audit log does not show how a selector ordered the clusters.
  */
-final class PilotRule implements Rule {
+final class PilotRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -21,35 +21,35 @@ final class PilotRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (!act.is(Act.ADMITTED)) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.RUN_ADMITTED)) {
             return List.of();
         }
-        return past.program().wave(act.text("wave")).stream()
-                .filter(wave -> wave.inOrder() && wave.pilots() > 0)
-                .filter(wave -> wave.pilots() <= wave.clusters().size())
-                .flatMap(wave -> broken(act, past, wave).stream())
+        return state.program().findWave(event.detailText("wave")).stream()
+                .filter(wave -> wave.inOrder() && wave.pilotCount() > 0)
+                .filter(wave -> wave.pilotCount() <= wave.clusters().size())
+                .flatMap(wave -> findUnfinishedPilots(event, state, wave).stream())
                 .toList();
     }
 
-    private static List<String> broken(Act act, Past past, WaveThen wave) {
-        List<String> pilots = wave.clusters().stream().limit(wave.pilots()).toList();
-        if (pilots.contains(act.cluster())) {
+    private static List<String> findUnfinishedPilots(HistoryEvent event, ReplayState state, RecordedWave wave) {
+        List<String> pilots = wave.clusters().stream().limit(wave.pilotCount()).toList();
+        if (pilots.contains(event.cluster())) {
             return List.of();
         }
-        Instant latest = act.at().minus(wave.clusterSoak()).plus(Grace.OF_DECISIONS);
+        Instant latestAllowedEnd = event.at().minus(wave.clusterSoak()).plus(GracePeriods.DECISION);
         return pilots.stream()
-                .filter(pilot -> settledSince(past, pilot)
-                        .filter(since -> !since.isAfter(latest))
+                .filter(pilot -> settledSince(state, pilot)
+                        .filter(since -> !since.isAfter(latestAllowedEnd))
                         .isEmpty())
                 .map(pilot -> "starts although " + pilot + ", a pilot of wave " + wave.name() + ", "
-                        + settledSince(past, pilot)
+                        + settledSince(state, pilot)
                                 .map(since -> "soaks until " + DurationText.formatInstant(since.plus(wave.clusterSoak())))
                                 .orElse("has not ended"))
                 .toList();
     }
 
-    private static Optional<Instant> settledSince(Past past, String pilot) {
-        return past.known(pilot).flatMap(ClusterThen::settledSince);
+    private static Optional<Instant> settledSince(ReplayState state, String pilot) {
+        return state.findCluster(pilot).flatMap(ReplayedCluster::settledSince);
     }
 }

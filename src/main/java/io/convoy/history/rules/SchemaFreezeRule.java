@@ -1,14 +1,14 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.Leases;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedLeases;
 import java.util.List;
 
 /**
  * Checks that no permit is granted or renewed during a schema freeze, and that none is open when the freeze is
  * enforced.
  */
-final class SchemaFreezeRule implements Rule {
+final class SchemaFreezeRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -16,23 +16,23 @@ final class SchemaFreezeRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        return switch (act.word()) {
-            case "schema-permit.granted", "schema-permit.renewed" -> frozen(act, past);
-            case "schema-freeze.enforced" -> permitted(act, past);
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        return switch (event.action()) {
+            case "schema-permit.granted", "schema-permit.renewed" -> checkNotFrozen(event, state);
+            case "schema-freeze.enforced" -> checkNoOpenPermits(event, state);
             default -> List.of();
         };
     }
 
-    private static List<String> frozen(Act act, Past past) {
-        return past.leases().on(act.cluster(), Leases.FREEZE).stream()
-                .map(freeze -> act.word() + " under the schema freeze that stands since "
-                        + freeze.by().place())
+    private static List<String> checkNotFrozen(HistoryEvent event, ReplayState state) {
+        return state.leases().findLease(event.cluster(), ReplayedLeases.FREEZE).stream()
+                .map(freeze -> event.action() + " under the schema freeze that stands since "
+                        + freeze.acquiredBy().describeEntry())
                 .toList();
     }
 
-    private static List<String> permitted(Act act, Past past) {
-        return past.leases().permits(act.cluster(), act.at()).stream()
+    private static List<String> checkNoOpenPermits(HistoryEvent event, ReplayState state) {
+        return state.leases().listOpenPermits(event.cluster(), event.at()).stream()
                 .map(permit -> "its schema is frozen while permit " + permit + " is open")
                 .toList();
     }

@@ -9,10 +9,10 @@ import java.time.Instant;
  * @param subject usually the name of the cluster
  * @param rule the rule's name, for example {@code limit}
  */
-public record Violation(long sequence, Instant at, String subject, String rule, String what) {
+public record Violation(long sequence, Instant at, String subject, String rule, String message) {
 
     /** Returns the violation as one line for the operator. */
-    public String sentence() {
-        return "entry " + sequence + ", " + at + ", " + subject + ": " + what + " [" + rule + "]";
+    public String describe() {
+        return "entry " + sequence + ", " + at + ", " + subject + ": " + message + " [" + rule + "]";
     }
 }

@@ -1,10 +1,10 @@
 package io.convoy.history.rules;
 
 import io.convoy.base.DurationText;
-import io.convoy.history.past.Act;
-import io.convoy.history.past.ClusterThen;
-import io.convoy.history.past.Grace;
-import io.convoy.history.past.WaveThen;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedCluster;
+import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.RecordedWave;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that a wave starts only after its preceding waves have ended and soaked. */
-final class WaveOrderRule implements Rule {
+final class WaveOrderRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -20,35 +20,35 @@ final class WaveOrderRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (!act.is(Act.ADMITTED)) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.RUN_ADMITTED)) {
             return List.of();
         }
-        return past.program().wave(act.text("wave")).stream()
-                .flatMap(wave -> wave.after().stream())
-                .flatMap(first -> past.program().wave(first).stream())
-                .flatMap(first -> unfinished(first, act.at(), past))
-                .map(what -> "starts in wave " + act.text("wave") + " although " + what)
+        return state.program().findWave(event.detailText("wave")).stream()
+                .flatMap(wave -> wave.precedingWaves().stream())
+                .flatMap(precedingWave -> state.program().findWave(precedingWave).stream())
+                .flatMap(precedingWave -> findUnfinishedCluster(precedingWave, event.at(), state))
+                .map(reason -> "starts in wave " + event.detailText("wave") + " although " + reason)
                 .toList();
     }
 
     /** Describes at most one cluster of the preceding wave that has not ended or is still soaking. */
-    private static Stream<String> unfinished(WaveThen first, Instant at, Past past) {
-        Instant latest = at.minus(first.soak()).plus(Grace.OF_DECISIONS);
-        return past.about(first).stream()
+    private static Stream<String> findUnfinishedCluster(RecordedWave precedingWave, Instant at, ReplayState state) {
+        Instant latestAllowedEnd = at.minus(precedingWave.soak()).plus(GracePeriods.DECISION);
+        return state.listWaveCandidates(precedingWave).stream()
                 .filter(cluster -> cluster.settledSince()
-                        .filter(since -> !since.isAfter(latest))
+                        .filter(since -> !since.isAfter(latestAllowedEnd))
                         .isEmpty())
-                .filter(cluster -> past.isIn(first, cluster))
+                .filter(cluster -> state.isInWave(precedingWave, cluster))
                 .limit(1)
-                .map(cluster -> words(first, cluster));
+                .map(cluster -> describeUnfinished(precedingWave, cluster));
     }
 
-    private static String words(WaveThen first, ClusterThen cluster) {
+    private static String describeUnfinished(RecordedWave precedingWave, ReplayedCluster cluster) {
         Optional<Instant> since = cluster.settledSince();
-        Duration soak = first.soak();
-        return since.map(end -> "wave " + first.name() + " soaks until " + DurationText.formatInstant(end.plus(soak)) + ": "
+        Duration soak = precedingWave.soak();
+        return since.map(end -> "wave " + precedingWave.name() + " soaks until " + DurationText.formatInstant(end.plus(soak)) + ": "
                         + cluster.name() + " ended " + end)
-                .orElse(cluster.name() + " of wave " + first.name() + ", which comes first, has not ended");
+                .orElse(cluster.name() + " of wave " + precedingWave.name() + ", which comes first, has not ended");
     }
 }

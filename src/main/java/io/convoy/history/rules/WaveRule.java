@@ -1,8 +1,8 @@
 package io.convoy.history.rules;
 
-import io.convoy.history.past.Act;
-import io.convoy.history.past.SubjectThen;
-import io.convoy.history.past.WaveThen;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.RecordedWave;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * Checks that a cluster starts only in its own wave, while that wave is started and neither paused nor aborted, and not
  * before the wave's start date.
  */
-final class WaveRule implements Rule {
+final class WaveRule implements HistoryRule {
 
     @Override
     public String name() {
@@ -19,28 +19,28 @@ final class WaveRule implements Rule {
     }
 
     @Override
-    public List<String> broken(Act act, Past past) {
-        if (!act.is(Act.ADMITTED)) {
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.RUN_ADMITTED)) {
             return List.of();
         }
-        String name = act.text("wave");
-        List<String> broken = new ArrayList<>();
-        Optional<Act> said = past.lastWordOn(name);
-        if (said.filter(word -> word.is("wave.started")).isEmpty()) {
-            broken.add("starts in wave " + name + ", which "
-                    + said.map(word -> "has stood since " + word.place() + " (" + word.word() + ")")
+        String waveName = event.detailText("wave");
+        List<String> violations = new ArrayList<>();
+        Optional<HistoryEvent> lastWaveEvent = state.findLastWaveEvent(waveName);
+        if (lastWaveEvent.filter(waveEvent -> waveEvent.hasAction("wave.started")).isEmpty()) {
+            violations.add("starts in wave " + waveName + ", which "
+                    + lastWaveEvent.map(waveEvent -> "has stood since " + waveEvent.describeEntry() + " (" + waveEvent.action() + ")")
                             .orElse("nobody has started"));
         }
-        Optional<WaveThen> own = past.program().waveOf(SubjectThen.of(act));
-        if (own.filter(wave -> wave.name().equals(name)).isEmpty()) {
-            broken.add("starts in wave " + name + " and is in "
-                    + own.map(wave -> "wave " + wave.name()).orElse("no wave of the program"));
+        Optional<RecordedWave> assignedWave = state.program().findWaveOf(RecordedClusterAttributes.of(event));
+        if (assignedWave.filter(wave -> wave.name().equals(waveName)).isEmpty()) {
+            violations.add("starts in wave " + waveName + " and is in "
+                    + assignedWave.map(wave -> "wave " + wave.name()).orElse("no wave of the program"));
         }
-        past.program()
-                .wave(name)
-                .flatMap(WaveThen::notBefore)
-                .filter(act.at()::isBefore)
-                .ifPresent(begin -> broken.add("starts in wave " + name + ", which begins " + begin));
-        return broken;
+        state.program()
+                .findWave(waveName)
+                .flatMap(RecordedWave::notBefore)
+                .filter(event.at()::isBefore)
+                .ifPresent(notBefore -> violations.add("starts in wave " + waveName + ", which begins " + notBefore));
+        return violations;
     }
 }

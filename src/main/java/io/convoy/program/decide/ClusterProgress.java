@@ -14,18 +14,18 @@ import java.util.Optional;
  * @param planProblem why its plan cannot be run, for example because it is missing or unapproved, or empty if it can
  */
 public record ClusterProgress(
-        Phase phase, Instant since, boolean pastReturn, boolean needsAttention, Optional<String> obstacle) {
+        Phase phase, Instant since, boolean pastPointOfNoReturn, boolean needsAttention, Optional<String> planProblem) {
 
     public static ClusterProgress of(Phase phase, Instant since) {
         return new ClusterProgress(phase, since, false, false, Optional.empty());
     }
 
-    public static ClusterProgress waiting(Optional<String> obstacle) {
-        return new ClusterProgress(Phase.NOT_STARTED, Instant.EPOCH, false, false, obstacle);
+    public static ClusterProgress notStarted(Optional<String> planProblem) {
+        return new ClusterProgress(Phase.NOT_STARTED, Instant.EPOCH, false, false, planProblem);
     }
 
     /** Returns when the soak of a migrated cluster ends, or empty if it has ended. */
-    Optional<Instant> soaksUntil(Duration soak, Instant now) {
+    Optional<Instant> findSoakEnd(Duration soak, Instant now) {
         // This fast path matters, because every admission pass calls this for every cluster and most finished soaking
         // long ago.
         if (since.getEpochSecond() + soak.toSeconds() < now.getEpochSecond() - 1) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record Hold(HoldScope scope, String reason, Optional<Instant> until, String setBy, Instant setAt) {
 
-    public boolean standsAt(Instant now) {
+    public boolean isActiveAt(Instant now) {
         return until.map(now::isBefore).orElse(true);
     }
 }

@@ -3,9 +3,9 @@ package io.convoy.program.decide;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.file.NearestWord;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,38 +18,38 @@ import java.util.stream.Stream;
  */
 public record HoldScope(String value) {
 
-    private static final Pattern FORM = Pattern.compile("program|wave:[^/]+|cluster:[^/]+|region:[^/]+/[^/]+");
+    private static final Pattern SYNTAX = Pattern.compile("program|wave:[^/]+|cluster:[^/]+|region:[^/]+/[^/]+");
 
-    private static final String CLUSTER = "cluster:";
+    private static final String CLUSTER_PREFIX = "cluster:";
 
     /** Parses a scope, ignoring case, because the inventory stores names, providers and regions in lower case. */
-    public static HoldScope parse(String given) {
-        String text = given.strip().toLowerCase(Locale.ROOT);
-        if (!FORM.matcher(text).matches()) {
+    public static HoldScope parse(String input) {
+        String text = input.strip().toLowerCase(Locale.ROOT);
+        if (!SYNTAX.matcher(text).matches()) {
             throw Refusal.invalid(
-                    "'" + given + "' is not a scope: write program, wave:NAME, cluster:NAME or region:PROVIDER/REGION",
+                    "'" + input + "' is not a scope: write program, wave:NAME, cluster:NAME or region:PROVIDER/REGION",
                     List.of());
         }
         return new HoldScope(text);
     }
 
     /** Returns whether this scope covers a member of the program, including through its wave. */
-    public boolean covers(Member member) {
+    public boolean covers(ProgramMember member) {
         return value.equals("wave:" + member.wave().name()) || covers(member.subject());
     }
 
     /** Returns whether this scope covers a cluster regardless of its wave. */
-    public boolean covers(Subject subject) {
+    public boolean covers(SchedulingSubject subject) {
         return value.equals("program")
-                || value.equals(CLUSTER + subject.name())
-                || subject.traits().in(Dimension.REGION).stream().anyMatch(region -> value.equals("region:" + region));
+                || value.equals(CLUSTER_PREFIX + subject.name())
+                || subject.traits().valuesIn(Dimension.REGION).stream().anyMatch(region -> value.equals("region:" + region));
     }
 
     /** Counts the clusters that this scope covers, in the program and in the rest of the inventory. */
-    public long count(Roster roster, List<Subject> fleet) {
+    public long countCoveredClusters(ProgramRoster roster, List<SchedulingSubject> fleet) {
         return Stream.concat(
-                        roster.members().stream().filter(this::covers).map(Member::cluster),
-                        fleet.stream().filter(this::covers).map(Subject::name))
+                        roster.members().stream().filter(this::covers).map(ProgramMember::cluster),
+                        fleet.stream().filter(this::covers).map(SchedulingSubject::name))
                 .distinct()
                 .count();
     }
@@ -57,8 +57,8 @@ public record HoldScope(String value) {
     /** Returns the cluster's name if this is a cluster scope. */
     public Optional<ClusterName> cluster() {
         return Optional.of(value)
-                .filter(text -> text.startsWith(CLUSTER))
-                .map(text -> text.substring(CLUSTER.length()))
+                .filter(text -> text.startsWith(CLUSTER_PREFIX))
+                .map(text -> text.substring(CLUSTER_PREFIX.length()))
                 .filter(ClusterName::isValid)
                 .map(ClusterName::new);
     }
@@ -70,20 +70,20 @@ public record HoldScope(String value) {
     /**
      * Returns a "Did you mean" sentence with a similar scope that covers clusters, or an empty string if there is none.
      */
-    public String meant(Roster roster, List<Subject> fleet) {
+    public String suggestAlternative(ProgramRoster roster, List<SchedulingSubject> fleet) {
         Stream<String> waves =
                 roster.members().stream().map(member -> "wave:" + member.wave().name());
         Stream<String> clusters = fleet.stream().map(subject -> "cluster:" + subject.name());
         Stream<String> regions = fleet.stream()
-                .flatMap(subject -> subject.traits().in(Dimension.REGION).stream())
+                .flatMap(subject -> subject.traits().valuesIn(Dimension.REGION).stream())
                 .map(region -> "region:" + region);
-        List<String> known = Stream.of(waves, clusters, regions)
+        List<String> candidateScopes = Stream.of(waves, clusters, regions)
                 .flatMap(scopes -> scopes)
                 .filter(scope -> scope.startsWith(value.substring(0, value.indexOf(':') + 1)))
                 .distinct()
                 .toList();
-        return NearestWord.find(value, known)
-                .map(near -> " Did you mean " + near + "?")
+        return NearestWord.find(value, candidateScopes)
+                .map(nearest -> " Did you mean " + nearest + "?")
                 .orElse("");
     }
 

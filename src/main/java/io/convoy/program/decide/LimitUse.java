@@ -12,8 +12,8 @@ import java.util.List;
 public record LimitUse(String limit, long used, long most) {
 
     /** Returns the usage of every limit of the program, separately for each value of its dimension. */
-    public static List<LimitUse> of(Roster roster, Situation situation) {
-        return Usage.of(roster, situation).all();
+    public static List<LimitUse> of(ProgramRoster roster, ProgramSituation situation) {
+        return LimitUsageCounter.of(roster, situation).listLimitUses();
     }
 
     /** Returns whether the limit is exhausted, so that no further cluster can start under it. */

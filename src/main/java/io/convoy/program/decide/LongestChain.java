@@ -1,7 +1,7 @@
 package io.convoy.program.decide;
 
 import io.convoy.program.model.Dependency;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,38 +14,38 @@ import java.util.Map;
  */
 final class LongestChain {
 
-    private final List<Subject> subjects;
+    private final List<SchedulingSubject> subjects;
     private final List<Dependency> dependencies;
-    private final Map<Subject, Duration> chains = new HashMap<>();
+    private final Map<SchedulingSubject, Duration> chainLengths = new HashMap<>();
 
-    private LongestChain(List<Subject> subjects, List<Dependency> dependencies) {
+    private LongestChain(List<SchedulingSubject> subjects, List<Dependency> dependencies) {
         this.subjects = subjects;
         this.dependencies = dependencies;
     }
 
-    static List<Subject> first(List<Subject> subjects, List<Dependency> dependencies) {
+    static List<SchedulingSubject> sortLongestFirst(List<SchedulingSubject> subjects, List<Dependency> dependencies) {
         LongestChain chain = new LongestChain(subjects, dependencies);
         return subjects.stream()
-                .sorted(Comparator.comparing(chain::from).reversed().thenComparing(Subject::name))
+                .sorted(Comparator.comparing(chain::chainLengthFrom).reversed().thenComparing(SchedulingSubject::name))
                 .toList();
     }
 
-    private Duration from(Subject subject) {
-        Duration known = chains.get(subject);
-        if (known != null) {
-            return known;
+    private Duration chainLengthFrom(SchedulingSubject subject) {
+        Duration cachedLength = chainLengths.get(subject);
+        if (cachedLength != null) {
+            return cachedLength;
         }
         // This provisional value ends the recursion in a dependency cycle, which is reported elsewhere.
-        chains.put(subject, subject.expected());
-        Duration longest = Duration.ZERO;
-        for (Subject waiting : dependencies.isEmpty() ? List.<Subject>of() : subjects) {
-            if (dependencies.stream().anyMatch(dependency -> dependency.binds(waiting, subject))) {
-                Duration tail = from(waiting);
-                longest = tail.compareTo(longest) > 0 ? tail : longest;
+        chainLengths.put(subject, subject.expected());
+        Duration longestTail = Duration.ZERO;
+        for (SchedulingSubject dependent : dependencies.isEmpty() ? List.<SchedulingSubject>of() : subjects) {
+            if (dependencies.stream().anyMatch(dependency -> dependency.requiresWaiting(dependent, subject))) {
+                Duration tail = chainLengthFrom(dependent);
+                longestTail = tail.compareTo(longestTail) > 0 ? tail : longestTail;
             }
         }
-        Duration all = subject.expected().plus(longest);
-        chains.put(subject, all);
-        return all;
+        Duration chainLength = subject.expected().plus(longestTail);
+        chainLengths.put(subject, chainLength);
+        return chainLength;
     }
 }

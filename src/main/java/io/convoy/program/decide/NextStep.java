@@ -10,4 +10,4 @@ import java.time.Duration;
  * @param p90Duration the 90th percentile of the step's duration
  * @param rollback whether the step belongs to a rollback, which windows never delay
  */
-public record NextStep(boolean interruptible, boolean begun, Duration longest, boolean wayBack) {}
+public record NextStep(boolean interruptible, boolean started, Duration p90Duration, boolean rollback) {}

@@ -1,6 +1,6 @@
 package io.convoy.program.decide;
 
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,29 +22,29 @@ public final class StepAdmission {
     private StepAdmission() {}
 
     /** Returns the hold or closed window that withholds the step, if any. */
-    public static Optional<WithholdReason> keeper(Member member, List<Hold> holds, NextStep next, Instant now) {
-        if (next.begun() && !next.interruptible()) {
+    public static Optional<WithholdReason> findWithholdReason(ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
+        if (nextStep.started() && !nextStep.interruptible()) {
             return Optional.empty();
         }
-        return Admission.held(member, holds, now)
-                .or(() -> next.wayBack() ? Optional.empty() : closed(member, next, now));
+        return ClusterAdmission.findHold(member, holds, now)
+                .or(() -> nextStep.rollback() ? Optional.empty() : checkWindow(member, nextStep, now));
     }
 
     /**
      * Returns the limit that prevents a cluster from passing its point of no return, if any. Call this only for the
      * step that passes it.
      */
-    public static Optional<WithholdReason> passing(Roster roster, Situation situation, Member member) {
+    public static Optional<WithholdReason> checkPointOfNoReturnLimits(ProgramRoster roster, ProgramSituation situation, ProgramMember member) {
         // A cluster that has started this step is already counted.
-        return situation.of(member).pastReturn()
+        return situation.progressOf(member).pastPointOfNoReturn()
                 ? Optional.empty()
-                : Usage.of(roster, situation).keepsFromPassing(member);
+                : LimitUsageCounter.of(roster, situation).checkPointOfNoReturnLimits(member);
     }
 
-    private static Optional<WithholdReason> closed(Member member, NextStep next, Instant now) {
-        Duration length = next.interruptible() ? Duration.ZERO : next.longest();
-        return member.open().isOpenFor(length, now)
+    private static Optional<WithholdReason> checkWindow(ProgramMember member, NextStep nextStep, Instant now) {
+        Duration requiredOpenTime = nextStep.interruptible() ? Duration.ZERO : nextStep.p90Duration();
+        return member.open().isOpenFor(requiredOpenTime, now)
                 ? Optional.empty()
-                : Optional.of(new WithholdReason.Closed(length, member.open().opensFor(length, now)));
+                : Optional.of(new WithholdReason.Closed(requiredOpenTime, member.open().findNextOpening(requiredOpenTime, now)));
     }
 }

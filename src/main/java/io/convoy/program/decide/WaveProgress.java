@@ -1,6 +1,6 @@
 package io.convoy.program.decide;
 
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.Wave;
 import java.time.Instant;
@@ -11,63 +11,63 @@ import java.util.Optional;
 /** Summarises the progress of each wave, and determines the wave-level reasons for withholding its clusters. */
 final class WaveProgress {
 
-    private final Situation situation;
-    private final Map<String, Count> counts = new HashMap<>();
-    private final Count all = new Count();
-    private Count last = all;
+    private final ProgramSituation situation;
+    private final Map<String, ClusterTally> counts = new HashMap<>();
+    private final ClusterTally programCounts = new ClusterTally();
+    private ClusterTally currentWaveCounts = programCounts;
     private final Program program;
 
     /** The counts of finished, unfinished and failed clusters in one wave or in the whole program. */
-    private static final class Count {
+    private static final class ClusterTally {
         int clusters;
-        int left;
+        int unfinished;
         int failed;
-        int pilotsLeft;
+        int unfinishedPilots;
         Instant lastEnd = Instant.MIN;
-        Instant pilotsSoaked = Instant.MIN;
+        Instant pilotsSoakEnd = Instant.MIN;
     }
 
-    private WaveProgress(Program program, Situation situation) {
+    private WaveProgress(Program program, ProgramSituation situation) {
         this.program = program;
         this.situation = situation;
-        program.waves().forEach(wave -> counts.put(wave.name(), new Count()));
+        program.waves().forEach(wave -> counts.put(wave.name(), new ClusterTally()));
     }
 
-    static WaveProgress of(Roster roster, Situation situation) {
-        WaveProgress course = new WaveProgress(roster.program(), situation);
-        roster.members().forEach(course::count);
-        return course;
+    static WaveProgress of(ProgramRoster roster, ProgramSituation situation) {
+        WaveProgress progress = new WaveProgress(roster.program(), situation);
+        roster.members().forEach(progress::countMember);
+        return progress;
     }
 
-    private void count(Member member) {
-        ClusterProgress standing = situation.of(member);
+    private void countMember(ProgramMember member) {
+        ClusterProgress progress = situation.progressOf(member);
         // A wave's members are consecutive in the roster, so only the first needs a map lookup.
-        Count wave = member.placeInWave() > 0 ? last : count(member.wave().name());
-        last = wave;
-        boolean pilot = member.isPilot();
-        boolean ended = standing.phase().isEnded();
-        wave.clusters++;
-        all.clusters++;
+        ClusterTally waveCounts = member.placeInWave() > 0 ? currentWaveCounts : countsOf(member.wave().name());
+        currentWaveCounts = waveCounts;
+        boolean isPilot = member.isPilot();
+        boolean ended = progress.phase().hasEnded();
+        waveCounts.clusters++;
+        programCounts.clusters++;
         if (ended) {
-            wave.lastEnd = later(wave.lastEnd, standing.since());
+            waveCounts.lastEnd = laterOf(waveCounts.lastEnd, progress.since());
         } else {
-            wave.left++;
+            waveCounts.unfinished++;
         }
-        if (standing.hasFailed()) {
-            wave.failed++;
-            all.failed++;
+        if (progress.hasFailed()) {
+            waveCounts.failed++;
+            programCounts.failed++;
         }
-        if (pilot && ended) {
-            wave.pilotsSoaked =
-                    later(wave.pilotsSoaked, standing.since().plus(member.wave().clusterSoaking()));
-        } else if (pilot) {
-            wave.pilotsLeft++;
+        if (isPilot && ended) {
+            waveCounts.pilotsSoakEnd =
+                    laterOf(waveCounts.pilotsSoakEnd, progress.since().plus(member.wave().clusterSoakDuration()));
+        } else if (isPilot) {
+            waveCounts.unfinishedPilots++;
         }
     }
 
     /** Returns why a whole wave is withheld: its state, its start time, a preceding wave, or too many failures. */
-    Optional<WithholdReason> keeps(Wave wave) {
-        WaveState state = situation.wave(wave.name()).state();
+    Optional<WithholdReason> findWithholdReason(Wave wave) {
+        WaveState state = situation.waveStatusOf(wave.name()).state();
         if (state != WaveState.STARTED) {
             return Optional.of(new WithholdReason.WaveStands(wave, state));
         }
@@ -76,70 +76,70 @@ final class WaveProgress {
                     new WithholdReason.WaveBegins(wave, wave.notBefore().get()));
         }
         return wave.after().stream()
-                .flatMap(first -> keepsBack(wave, first).stream())
+                .flatMap(precedingWave -> checkPrecedingWave(wave, precedingWave).stream())
                 .findFirst()
-                .or(() -> failures(wave));
+                .or(() -> checkFailureLimits(wave));
     }
 
-    private Optional<WithholdReason> keepsBack(Wave wave, String first) {
-        Count before = count(first);
-        if (before.left > 0) {
-            return Optional.of(new WithholdReason.WaveAfter(wave, first, before.left));
+    private Optional<WithholdReason> checkPrecedingWave(Wave wave, String precedingWave) {
+        ClusterTally precedingCounts = countsOf(precedingWave);
+        if (precedingCounts.unfinished > 0) {
+            return Optional.of(new WithholdReason.WaveAfter(wave, precedingWave, precedingCounts.unfinished));
         }
-        Optional<Instant> soaked = program.wave(first)
-                .filter(soaking -> !before.lastEnd.equals(Instant.MIN))
-                .map(soaking -> before.lastEnd.plus(soaking.soaking()));
-        return soaked.filter(situation.now()::isBefore)
-                .map(until -> new WithholdReason.Soaking("Wave " + first, until));
+        Optional<Instant> soakEnd = program.findWave(precedingWave)
+                .filter(soakingWave -> !precedingCounts.lastEnd.equals(Instant.MIN))
+                .map(soakingWave -> precedingCounts.lastEnd.plus(soakingWave.soakDuration()));
+        return soakEnd.filter(situation.now()::isBefore)
+                .map(until -> new WithholdReason.Soaking("Wave " + precedingWave, until));
     }
 
     /** Returns a withhold reason if the failure limit of the wave or the program is exceeded. */
-    Optional<WithholdReason> failures(Wave wave) {
-        Count count = count(wave.name());
-        int seen = situation.wave(wave.name()).failuresBorne();
-        Optional<WithholdReason> ofWave = wave.failures()
-                .filter(failures -> count.failed - seen > failures.borne(count.clusters))
-                .map(failures -> tooMany(count, "wave " + wave.name()));
-        return ofWave.or(() -> program.failures()
-                .filter(failures -> all.failed - seenInAll() > failures.borne(all.clusters))
-                .map(failures -> tooMany(all, "the program")));
+    Optional<WithholdReason> checkFailureLimits(Wave wave) {
+        ClusterTally waveCounts = countsOf(wave.name());
+        int acknowledged = situation.waveStatusOf(wave.name()).acknowledgedFailures();
+        Optional<WithholdReason> waveReason = wave.failures()
+                .filter(failureLimit -> waveCounts.failed - acknowledged > failureLimit.maxTolerated(waveCounts.clusters))
+                .map(failureLimit -> tooManyFailures(waveCounts, "wave " + wave.name()));
+        return waveReason.or(() -> program.failures()
+                .filter(failureLimit -> programCounts.failed - totalAcknowledgedFailures() > failureLimit.maxTolerated(programCounts.clusters))
+                .map(failureLimit -> tooManyFailures(programCounts, "the program")));
     }
 
-    private int seenInAll() {
+    private int totalAcknowledgedFailures() {
         return program.waves().stream()
-                .mapToInt(wave -> situation.wave(wave.name()).failuresBorne())
+                .mapToInt(wave -> situation.waveStatusOf(wave.name()).acknowledgedFailures())
                 .sum();
     }
 
-    int failed(Wave wave) {
-        return count(wave.name()).failed;
+    int countFailedClusters(Wave wave) {
+        return countsOf(wave.name()).failed;
     }
 
-    private static WithholdReason tooMany(Count count, String where) {
-        return new WithholdReason.TooManyFailures(count.failed + " of " + count.clusters + " clusters of " + where
+    private static WithholdReason tooManyFailures(ClusterTally waveCounts, String scopeName) {
+        return new WithholdReason.TooManyFailures(waveCounts.failed + " of " + waveCounts.clusters + " clusters of " + scopeName
                 + " have failed, more than the failure limit allows: check them, then resume the wave");
     }
 
     /** Returns a withhold reason if the member must wait for its wave's pilots to migrate or soak. */
-    Optional<WithholdReason> pilots(Member member) {
+    Optional<WithholdReason> checkPilots(ProgramMember member) {
         if (member.wave().pilotCount() == 0 || member.isPilot()) {
             return Optional.empty();
         }
-        Count wave = count(member.wave().name());
-        if (wave.pilotsLeft > 0) {
-            return Optional.of(new WithholdReason.Pilots(member.wave(), wave.pilotsLeft));
+        ClusterTally waveCounts = countsOf(member.wave().name());
+        if (waveCounts.unfinishedPilots > 0) {
+            return Optional.of(new WithholdReason.Pilots(member.wave(), waveCounts.unfinishedPilots));
         }
-        return situation.now().isBefore(wave.pilotsSoaked)
+        return situation.now().isBefore(waveCounts.pilotsSoakEnd)
                 ? Optional.of(new WithholdReason.Soaking(
-                        "The last pilot of wave " + member.wave().name(), wave.pilotsSoaked))
+                        "The last pilot of wave " + member.wave().name(), waveCounts.pilotsSoakEnd))
                 : Optional.empty();
     }
 
-    private Count count(String wave) {
-        return counts.computeIfAbsent(wave, name -> new Count());
+    private ClusterTally countsOf(String wave) {
+        return counts.computeIfAbsent(wave, name -> new ClusterTally());
     }
 
-    private static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
+    private static Instant laterOf(Instant first, Instant second) {
+        return first.isAfter(second) ? first : second;
     }
 }

@@ -17,7 +17,7 @@ final class WithholdReasonKinds {
     /**
      * Returns the class's name in upper snake case, for example {@code AT_LIMIT} for {@link WithholdReason.AtLimit}.
      */
-    static String of(Class<? extends WithholdReason> type) {
+    static String nameOf(Class<? extends WithholdReason> type) {
         return NAMES.get(type);
     }
 }

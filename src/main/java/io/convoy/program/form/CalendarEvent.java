@@ -29,38 +29,38 @@ import java.util.TreeSet;
 final class CalendarEvent {
 
     /** The maximum number of recurrences to expand, which allows a daily event for 270 years. */
-    private static final int MOST_LOOKED_AT = 100_000;
+    private static final int MAX_RECURRENCES = 100_000;
 
-    private static final TimeZone UNCHANGED = TimeZone.getTimeZone(ZoneOffset.UTC);
+    private static final TimeZone UTC_ZONE = TimeZone.getTimeZone(ZoneOffset.UTC);
 
     private final VEvent event;
     private final DateStart start;
-    private final CalendarTimes times;
-    private final CalendarTimes.Clock clock;
-    private final LeftOut moved;
-    private final LeftOut leftOut;
+    private final CalendarTimeResolver times;
+    private final CalendarTimeResolver.LocalTimeConverter converter;
+    private final ExcludedOccurrences overridden;
+    private final ExcludedOccurrences excluded;
 
-    private CalendarEvent(VEvent event, DateStart start, CalendarTimes times, LeftOut moved) {
+    private CalendarEvent(VEvent event, DateStart start, CalendarTimeResolver times, ExcludedOccurrences overridden) {
         this.event = event;
         this.start = start;
         this.times = times;
-        this.clock = times.clock(start, start.getValue());
-        this.moved = moved;
-        this.leftOut = new LeftOut(times);
+        this.converter = times.converterFor(start, start.getValue());
+        this.overridden = overridden;
+        this.excluded = new ExcludedOccurrences(times);
         for (ExceptionDates dates : event.getExceptionDates()) {
-            dates.getValues().forEach(date -> leftOut.add(dates, date));
+            dates.getValues().forEach(date -> excluded.add(dates, date));
         }
     }
 
     /** Wraps an event, or returns empty if it has no start. */
-    static Optional<CalendarEvent> of(VEvent event, CalendarTimes times, LeftOut moved) {
+    static Optional<CalendarEvent> of(VEvent event, CalendarTimeResolver times, ExcludedOccurrences overridden) {
         DateStart start = event.getDateStart();
         return start == null || start.getValue() == null
                 ? Optional.empty()
-                : Optional.of(new CalendarEvent(event, start, times, moved));
+                : Optional.of(new CalendarEvent(event, start, times, overridden));
     }
 
-    boolean lastsWholeDays() {
+    boolean isAllDay() {
         return !start.getValue().hasTime();
     }
 
@@ -74,87 +74,87 @@ final class CalendarEvent {
      * Returns the local start times of all occurrences that are not excluded, expanding the rule up to the given
      * instant.
      */
-    List<LocalDateTime> begins(Instant until) {
-        Set<LocalDateTime> begins = new TreeSet<>();
-        begins.add(CalendarTimes.written(start.getValue()));
+    List<LocalDateTime> listStartTimes(Instant until) {
+        Set<LocalDateTime> startTimes = new TreeSet<>();
+        startTimes.add(CalendarTimeResolver.toLocalDateTime(start.getValue()));
         if (event.getRecurrenceRule() != null && event.getRecurrenceRule().getValue() != null) {
-            addRule(event.getRecurrenceRule().getValue(), until, begins);
+            addRecurrences(event.getRecurrenceRule().getValue(), until, startTimes);
         }
         for (RecurrenceDates dates : event.getRecurrenceDates()) {
-            dates.getDates().forEach(date -> begins.add(onOwnClock(dates, date)));
-            dates.getPeriods().forEach(period -> begins.add(onOwnClock(dates, period.getStartDate())));
+            dates.getDates().forEach(date -> startTimes.add(toEventLocalTime(dates, date)));
+            dates.getPeriods().forEach(period -> startTimes.add(toEventLocalTime(dates, period.getStartDate())));
         }
-        return begins.stream().filter(this::takesPlace).toList();
+        return startTimes.stream().filter(this::isNotExcluded).toList();
     }
 
-    Instant at(LocalDateTime begin) {
-        return clock.at(begin);
+    Instant toInstant(LocalDateTime startTime) {
+        return converter.toInstant(startTime);
     }
 
-    private boolean takesPlace(LocalDateTime begin) {
-        Instant instant = at(begin);
-        return !leftOut.has(begin.toLocalDate(), instant) && !moved.has(begin.toLocalDate(), instant);
+    private boolean isNotExcluded(LocalDateTime startTime) {
+        Instant instant = toInstant(startTime);
+        return !excluded.contains(startTime.toLocalDate(), instant) && !overridden.contains(startTime.toLocalDate(), instant);
     }
 
-    private void addRule(Recurrence rule, Instant until, Set<LocalDateTime> begins) {
-        ICalDate last = rule.getUntil();
-        Recurrence endless = new Recurrence.Builder(rule).until((ICalDate) null).build();
-        Iterator<Date> dates = endless.getDateIterator(unchanged(start.getValue()), UNCHANGED);
-        for (int looked = 0; dates.hasNext(); looked++) {
-            if (looked > MOST_LOOKED_AT) {
+    private void addRecurrences(Recurrence rule, Instant until, Set<LocalDateTime> startTimes) {
+        ICalDate ruleEnd = rule.getUntil();
+        Recurrence unboundedRule = new Recurrence.Builder(rule).until((ICalDate) null).build();
+        Iterator<Date> dates = unboundedRule.getDateIterator(asUtcDate(start.getValue()), UTC_ZONE);
+        for (int iterations = 0; dates.hasNext(); iterations++) {
+            if (iterations > MAX_RECURRENCES) {
                 throw Refusal.invalid(
-                        "The calendar's event '" + summary() + "' has recurred more than " + MOST_LOOKED_AT
+                        "The calendar's event '" + summary() + "' has recurred more than " + MAX_RECURRENCES
                                 + " times until now: give it a later start",
                         List.of());
             }
-            LocalDateTime begin = LocalDateTime.ofInstant(dates.next().toInstant(), ZoneOffset.UTC);
-            if (at(begin).isAfter(until) || (last != null && isAfter(begin, last))) {
+            LocalDateTime startTime = LocalDateTime.ofInstant(dates.next().toInstant(), ZoneOffset.UTC);
+            if (toInstant(startTime).isAfter(until) || (ruleEnd != null && isAfterRuleEnd(startTime, ruleEnd))) {
                 return;
             }
-            begins.add(begin);
+            startTimes.add(startTime);
         }
     }
 
-    private boolean isAfter(LocalDateTime begin, ICalDate last) {
-        if (!last.hasTime() || lastsWholeDays()) {
-            return begin.toLocalDate().isAfter(CalendarTimes.day(last));
+    private boolean isAfterRuleEnd(LocalDateTime startTime, ICalDate ruleEnd) {
+        if (!ruleEnd.hasTime() || isAllDay()) {
+            return startTime.toLocalDate().isAfter(CalendarTimeResolver.toLocalDate(ruleEnd));
         }
-        return at(begin).isAfter(times.instant(start, last));
+        return toInstant(startTime).isAfter(times.resolveInstant(start, ruleEnd));
     }
 
-    private LocalDateTime onOwnClock(RecurrenceDates property, ICalDate date) {
-        LocalDateTime written = CalendarTimes.written(date);
-        Instant meant = times.instant(property, date);
+    private LocalDateTime toEventLocalTime(RecurrenceDates property, ICalDate date) {
+        LocalDateTime localTime = CalendarTimeResolver.toLocalDateTime(date);
+        Instant instant = times.resolveInstant(property, date);
         // The date is usually in the event's zone. Otherwise it is shifted by the offset between the two zones.
-        Duration apart = date.hasTime() ? Duration.between(at(written), meant) : Duration.ZERO;
-        return written.plus(apart);
+        Duration offset = date.hasTime() ? Duration.between(toInstant(localTime), instant) : Duration.ZERO;
+        return localTime.plus(offset);
     }
 
-    private static ICalDate unchanged(ICalDate date) {
-        LocalDateTime written = CalendarTimes.written(date);
+    private static ICalDate asUtcDate(ICalDate date) {
+        LocalDateTime localTime = CalendarTimeResolver.toLocalDateTime(date);
         DateTimeComponents parts = new DateTimeComponents(
-                written.getYear(),
-                written.getMonthValue(),
-                written.getDayOfMonth(),
-                written.getHour(),
-                written.getMinute(),
-                written.getSecond(),
+                localTime.getYear(),
+                localTime.getMonthValue(),
+                localTime.getDayOfMonth(),
+                localTime.getHour(),
+                localTime.getMinute(),
+                localTime.getSecond(),
                 true);
-        return new ICalDate(Date.from(written.toInstant(ZoneOffset.UTC)), parts, date.hasTime());
+        return new ICalDate(Date.from(localTime.toInstant(ZoneOffset.UTC)), parts, date.hasTime());
     }
 
     /** Returns the number of days that an all-day event lasts. An event without an end lasts one day. */
-    long days() {
+    long lengthInDays() {
         DateEnd end = event.getDateEnd();
         if (end != null && end.getValue() != null) {
             return Math.max(
                     1,
-                    CalendarTimes.day(end.getValue()).toEpochDay()
-                            - CalendarTimes.day(start.getValue()).toEpochDay());
+                    CalendarTimeResolver.toLocalDate(end.getValue()).toEpochDay()
+                            - CalendarTimeResolver.toLocalDate(start.getValue()).toEpochDay());
         }
         return Math.max(
                 1,
-                length().map(length -> length.toMillis() / Duration.ofDays(1).toMillis())
+                findDuration().map(length -> length.toMillis() / Duration.ofDays(1).toMillis())
                         .orElse(1L));
     }
 
@@ -162,32 +162,32 @@ final class CalendarEvent {
      * Returns the end of the occurrence that starts at the given time. An event without an end or duration has zero
      * length. Days in a duration are calendar days.
      */
-    Instant end(LocalDateTime begin) {
+    Instant endOf(LocalDateTime startTime) {
         DateEnd end = event.getDateEnd();
         if (end != null && end.getValue() != null) {
-            Instant first = at(CalendarTimes.written(start.getValue()));
-            Duration length = Duration.between(first, times.instant(end, end.getValue()));
+            Instant firstStart = toInstant(CalendarTimeResolver.toLocalDateTime(start.getValue()));
+            Duration length = Duration.between(firstStart, times.resolveInstant(end, end.getValue()));
             if (length.isNegative()) {
                 throw Refusal.invalid(
-                        "The calendar's event '" + summary() + "' ends before it begins, at " + first
+                        "The calendar's event '" + summary() + "' ends before it begins, at " + firstStart
                                 + "; nothing was changed",
                         List.of());
             }
-            return at(begin).plus(length);
+            return toInstant(startTime).plus(length);
         }
-        return length().map(length -> after(begin, length)).orElseGet(() -> at(begin));
+        return findDuration().map(length -> addDuration(startTime, length)).orElseGet(() -> toInstant(startTime));
     }
 
-    private Instant after(LocalDateTime begin, biweekly.util.Duration length) {
+    private Instant addDuration(LocalDateTime startTime, biweekly.util.Duration length) {
         long days = 7L * zeroIfAbsent(length.getWeeks()) + zeroIfAbsent(length.getDays());
-        return at(begin.plusDays(days)).plusMillis(length.toMillis()).minus(Duration.ofDays(days));
+        return toInstant(startTime.plusDays(days)).plusMillis(length.toMillis()).minus(Duration.ofDays(days));
     }
 
     private static int zeroIfAbsent(@org.jspecify.annotations.Nullable Integer number) {
         return number == null ? 0 : number;
     }
 
-    private Optional<biweekly.util.Duration> length() {
+    private Optional<biweekly.util.Duration> findDuration() {
         return Optional.ofNullable(event.getDuration()).map(duration -> duration.getValue());
     }
 }

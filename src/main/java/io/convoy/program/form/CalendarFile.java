@@ -7,7 +7,7 @@ import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Selector;
-import io.convoy.program.times.Freeze;
+import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Span;
 import io.convoy.program.times.Window;
 import java.time.Duration;
@@ -36,12 +36,12 @@ import java.util.stream.Stream;
 public final class CalendarFile {
 
     /** How far ahead occurrences are expanded. The file must be imported again before this period ends. */
-    public static final Duration AHEAD = Duration.ofDays(731);
+    public static final Duration IMPORT_HORIZON = Duration.ofDays(731);
 
-    private static final int MOST = 5_000;
+    private static final int MAX_OCCURRENCES = 5_000;
 
     private final String name;
-    private final Optional<Selector> select;
+    private final Optional<Selector> selector;
     private final ZoneId zone;
     private final List<Occurrence> occurrences;
 
@@ -50,26 +50,26 @@ public final class CalendarFile {
      *
      * @param days the first and last day, for an all-day event
      */
-    private record Occurrence(String summary, boolean busy, Span span, Optional<Days> days) {}
+    private record Occurrence(String summary, boolean busy, Span span, Optional<DayRange> days) {}
 
-    private record Days(LocalDate first, LocalDate last) {}
+    private record DayRange(LocalDate first, LocalDate last) {}
 
-    private CalendarFile(String name, Optional<Selector> select, ZoneId zone, List<Occurrence> occurrences) {
+    private CalendarFile(String name, Optional<Selector> selector, ZoneId zone, List<Occurrence> occurrences) {
         this.name = name;
-        this.select = select;
+        this.selector = selector;
         this.zone = zone;
         this.occurrences = occurrences;
     }
 
     /** Parses a calendar, and rejects text that is not iCalendar or has no future event. */
-    public static CalendarFile read(String text, String name, Optional<Selector> select, ZoneId zone, Instant now) {
-        ProgramForm.checkLength(text);
-        CalendarRules.check(text);
-        List<ICalendar> calendars = CalendarText.read(text);
-        CalendarFile file = new CalendarFile(name, select, zone, new ArrayList<>());
+    public static CalendarFile parse(String text, String name, Optional<Selector> selector, ZoneId zone, Instant now) {
+        ProgramSerializer.checkLength(text);
+        RecurrenceRuleValidator.validate(text);
+        List<ICalendar> calendars = CalendarParser.parse(text);
+        CalendarFile file = new CalendarFile(name, selector, zone, new ArrayList<>());
         for (ICalendar calendar : calendars) {
-            events(calendar, new CalendarTimes(calendar, zone))
-                    .forEach((event, source) -> file.add(event, source, now));
+            findActiveEvents(calendar, new CalendarTimeResolver(calendar, zone))
+                    .forEach((event, source) -> file.addOccurrences(event, source, now));
         }
         file.occurrences.sort(
                 Comparator.comparing(occurrence -> occurrence.span().from()));
@@ -85,21 +85,21 @@ public final class CalendarFile {
      * Returns the events that are not cancelled. Each recurring event excludes the occurrences that were individually
      * moved or cancelled.
      */
-    private static Map<CalendarEvent, VEvent> events(ICalendar calendar, CalendarTimes times) {
-        Map<String, LeftOut> moved = new HashMap<>();
+    private static Map<CalendarEvent, VEvent> findActiveEvents(ICalendar calendar, CalendarTimeResolver times) {
+        Map<String, ExcludedOccurrences> overriddenByUid = new HashMap<>();
         for (VEvent source : calendar.getEvents()) {
-            RecurrenceId from = source.getRecurrenceId();
-            if (from != null && from.getValue() != null) {
-                moved.computeIfAbsent(uid(source), uid -> new LeftOut(times)).add(from, from.getValue());
+            RecurrenceId recurrenceId = source.getRecurrenceId();
+            if (recurrenceId != null && recurrenceId.getValue() != null) {
+                overriddenByUid.computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences(times)).add(recurrenceId, recurrenceId.getValue());
             }
         }
         Map<CalendarEvent, VEvent> events = new LinkedHashMap<>();
         boolean allCancelled =
                 calendar.getMethod() != null && calendar.getMethod().isCancel();
-        for (VEvent source : latest(calendar.getEvents())) {
+        for (VEvent source : keepLatestVersions(calendar.getEvents())) {
             if (!allCancelled && !isCancelled(source)) {
-                LeftOut others = source.getRecurrenceId() == null ? moved.get(uid(source)) : null;
-                CalendarEvent.of(source, times, others == null ? new LeftOut(times) : others)
+                ExcludedOccurrences overridden = source.getRecurrenceId() == null ? overriddenByUid.get(uidOf(source)) : null;
+                CalendarEvent.of(source, times, overridden == null ? new ExcludedOccurrences(times) : overridden)
                         .ifPresent(event -> events.put(event, source));
             }
         }
@@ -110,19 +110,19 @@ public final class CalendarFile {
      * Drops outdated versions of events, which a merged file may contain. All events with the highest sequence number
      * are kept, because some programs give every event the same UID.
      */
-    private static List<VEvent> latest(List<VEvent> events) {
-        Map<String, Integer> latest = new HashMap<>();
-        events.forEach(event -> latest.merge(key(event), sequence(event), Math::max));
+    private static List<VEvent> keepLatestVersions(List<VEvent> events) {
+        Map<String, Integer> maxSequences = new HashMap<>();
+        events.forEach(event -> maxSequences.merge(versionKeyOf(event), sequenceOf(event), Math::max));
         return events.stream()
-                .filter(event -> uid(event).isEmpty() || sequence(event) == latest.getOrDefault(key(event), 0))
+                .filter(event -> uidOf(event).isEmpty() || sequenceOf(event) == maxSequences.getOrDefault(versionKeyOf(event), 0))
                 .toList();
     }
 
-    private static String key(VEvent event) {
-        return uid(event) + " " + event.getRecurrenceId();
+    private static String versionKeyOf(VEvent event) {
+        return uidOf(event) + " " + event.getRecurrenceId();
     }
 
-    private static int sequence(VEvent event) {
+    private static int sequenceOf(VEvent event) {
         Integer sequence =
                 event.getSequence() == null ? null : event.getSequence().getValue();
         return sequence == null ? 0 : sequence;
@@ -132,94 +132,94 @@ public final class CalendarFile {
         return event.getStatus() != null && event.getStatus().isCancelled();
     }
 
-    private static String uid(VEvent event) {
+    private static String uidOf(VEvent event) {
         return event.getUid() == null ? "" : String.valueOf(event.getUid().getValue());
     }
 
-    private void add(CalendarEvent event, VEvent source, Instant now) {
+    private void addOccurrences(CalendarEvent event, VEvent source, Instant now) {
         boolean busy =
                 source.getTransparency() == null || !source.getTransparency().isTransparent();
-        for (LocalDateTime begin : event.begins(now.plus(AHEAD))) {
-            Occurrence occurrence = occurrence(event, begin, busy);
-            boolean ahead = occurrence.span().to().isAfter(now)
-                    && !occurrence.span().from().isAfter(now.plus(AHEAD));
-            if (ahead && !occurrence.span().isEmpty()) {
+        for (LocalDateTime startTime : event.listStartTimes(now.plus(IMPORT_HORIZON))) {
+            Occurrence occurrence = toOccurrence(event, startTime, busy);
+            boolean withinHorizon = occurrence.span().to().isAfter(now)
+                    && !occurrence.span().from().isAfter(now.plus(IMPORT_HORIZON));
+            if (withinHorizon && !occurrence.span().isEmpty()) {
                 occurrences.add(occurrence);
             }
-            if (occurrences.size() > MOST) {
-                throw Refusal.invalid("The calendar has more than " + MOST + " events within two years", List.of());
+            if (occurrences.size() > MAX_OCCURRENCES) {
+                throw Refusal.invalid("The calendar has more than " + MAX_OCCURRENCES + " events within two years", List.of());
             }
         }
     }
 
-    private Occurrence occurrence(CalendarEvent event, LocalDateTime begin, boolean busy) {
-        if (!event.lastsWholeDays()) {
-            Span span = new Span(event.at(begin), event.end(begin));
+    private Occurrence toOccurrence(CalendarEvent event, LocalDateTime startTime, boolean busy) {
+        if (!event.isAllDay()) {
+            Span span = new Span(event.toInstant(startTime), event.endOf(startTime));
             return new Occurrence(event.summary(), busy, span, Optional.empty());
         }
-        LocalDate first = begin.toLocalDate();
-        LocalDate after = first.plusDays(event.days());
+        LocalDate first = startTime.toLocalDate();
+        LocalDate dayAfter = first.plusDays(event.lengthInDays());
         Span span = new Span(
-                first.atStartOfDay(zone).toInstant(), after.atStartOfDay(zone).toInstant());
-        return new Occurrence(event.summary(), busy, span, Optional.of(new Days(first, after.minusDays(1))));
+                first.atStartOfDay(zone).toInstant(), dayAfter.atStartOfDay(zone).toInstant());
+        return new Occurrence(event.summary(), busy, span, Optional.of(new DayRange(first, dayAfter.minusDays(1))));
     }
 
     /** Returns the program with these events as freezes, replacing an earlier import of the same name. */
-    public Program asFreezes(Program program) {
-        Program others = program.withoutCalendar(name);
-        List<Freeze> freezes = new ArrayList<>(others.freezes());
-        IntStream.range(0, occurrences.size()).forEach(i -> freezes.add(freeze(i)));
-        return others.with(others.windows(), freezes);
+    public Program importAsFreezes(Program program) {
+        Program baseProgram = program.withoutCalendar(name);
+        List<ChangeFreeze> freezes = new ArrayList<>(baseProgram.freezes());
+        IntStream.range(0, occurrences.size()).forEach(i -> freezes.add(toFreeze(i)));
+        return baseProgram.withWindowsAndFreezes(baseProgram.windows(), freezes);
     }
 
     /** Returns the program with these events as one window, replacing an earlier import of the same name. */
-    public Program asWindow(Program program) {
-        Program others = program.withoutCalendar(name);
-        List<Window> windows = new ArrayList<>(others.windows());
+    public Program importAsWindow(Program program) {
+        Program baseProgram = program.withoutCalendar(name);
+        List<Window> windows = new ArrayList<>(baseProgram.windows());
         List<String> spans = occurrences.stream()
                 .filter(Occurrence::busy)
-                .flatMap(occurrence -> pieces(occurrence.span()))
-                .limit(MOST + 1)
+                .flatMap(occurrence -> splitIntoUtcSpans(occurrence.span()))
+                .limit(MAX_OCCURRENCES + 1)
                 .toList();
         if (spans.isEmpty()) {
             throw Refusal.invalid(
                     "All events of the calendar are marked as free time (TRANSP): no window was created", List.of());
         }
-        if (spans.size() > MOST) {
+        if (spans.size() > MAX_OCCURRENCES) {
             throw Refusal.invalid("The calendar's events last so long that no window can hold them", List.of());
         }
-        windows.add(Window.ofSpans(name, select, Window.UNSAID, spans));
-        return others.with(windows, others.freezes());
+        windows.add(Window.ofSpans(name, selector, Window.DEFAULT_ZONE, spans));
+        return baseProgram.withWindowsAndFreezes(windows, baseProgram.freezes());
     }
 
     /**
      * Formats a span in UTC, where local times are unambiguous. A span that is too long for a window is split into
      * adjacent pieces.
      */
-    private static Stream<String> pieces(Span span) {
-        return Stream.iterate(span.from(), from -> from.isBefore(span.to()), from -> from.plus(Window.LONGEST))
-                .map(from -> utc(from) + "/" + utc(earlier(from.plus(Window.LONGEST), span.to())));
+    private static Stream<String> splitIntoUtcSpans(Span span) {
+        return Stream.iterate(span.from(), from -> from.isBefore(span.to()), from -> from.plus(Window.MAX_LENGTH))
+                .map(from -> toUtcDateTime(from) + "/" + toUtcDateTime(earlierOf(from.plus(Window.MAX_LENGTH), span.to())));
     }
 
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
+    private static Instant earlierOf(Instant first, Instant second) {
+        return first.isBefore(second) ? first : second;
     }
 
-    private static LocalDateTime utc(Instant instant) {
-        return LocalDateTime.ofInstant(instant, Window.UNSAID);
+    private static LocalDateTime toUtcDateTime(Instant instant) {
+        return LocalDateTime.ofInstant(instant, Window.DEFAULT_ZONE);
     }
 
-    private Freeze freeze(int number) {
-        Occurrence occurrence = occurrences.get(number);
-        Optional<Days> days = occurrence.days();
-        return new Freeze(
-                name + "-" + (number + 1),
-                select,
-                Optional.of(days.isPresent() ? zone : Window.UNSAID),
-                days.map(known -> known.first().toString())
-                        .orElseGet(() -> utc(occurrence.span().from()).toString()),
-                days.map(known -> known.last().toString())
-                        .orElseGet(() -> utc(occurrence.span().to()).toString()),
+    private ChangeFreeze toFreeze(int index) {
+        Occurrence occurrence = occurrences.get(index);
+        Optional<DayRange> days = occurrence.days();
+        return new ChangeFreeze(
+                name + "-" + (index + 1),
+                selector,
+                Optional.of(days.isPresent() ? zone : Window.DEFAULT_ZONE),
+                days.map(range -> range.first().toString())
+                        .orElseGet(() -> toUtcDateTime(occurrence.span().from()).toString()),
+                days.map(range -> range.last().toString())
+                        .orElseGet(() -> toUtcDateTime(occurrence.span().to()).toString()),
                 Optional.of(occurrence.summary()).filter(summary -> !summary.isBlank()),
                 Optional.of(name));
     }

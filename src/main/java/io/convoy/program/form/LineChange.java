@@ -27,48 +27,48 @@ public record LineChange(Kind kind, String text) {
     }
 
     /** If more than {@code maxLines} lines lie between the first and the last difference, all of them count as changed. */
-    public static List<LineChange> between(List<String> old, List<String> now, int maxLines) {
-        int shorter = Math.min(old.size(), now.size());
-        int head = 0;
-        while (head < shorter && old.get(head).equals(now.get(head))) {
-            head++;
+    public static List<LineChange> between(List<String> oldLines, List<String> newLines, int maxLines) {
+        int minLength = Math.min(oldLines.size(), newLines.size());
+        int commonPrefix = 0;
+        while (commonPrefix < minLength && oldLines.get(commonPrefix).equals(newLines.get(commonPrefix))) {
+            commonPrefix++;
         }
-        int tail = 0;
-        while (tail < shorter - head && old.get(old.size() - 1 - tail).equals(now.get(now.size() - 1 - tail))) {
-            tail++;
+        int commonSuffix = 0;
+        while (commonSuffix < minLength - commonPrefix && oldLines.get(oldLines.size() - 1 - commonSuffix).equals(newLines.get(newLines.size() - 1 - commonSuffix))) {
+            commonSuffix++;
         }
-        List<LineChange> changes = new ArrayList<>(all(Kind.SAME, old.subList(0, head)));
-        changes.addAll(middle(old.subList(head, old.size() - tail), now.subList(head, now.size() - tail), maxLines));
-        changes.addAll(all(Kind.SAME, old.subList(old.size() - tail, old.size())));
+        List<LineChange> changes = new ArrayList<>(markAll(Kind.SAME, oldLines.subList(0, commonPrefix)));
+        changes.addAll(diffMiddle(oldLines.subList(commonPrefix, oldLines.size() - commonSuffix), newLines.subList(commonPrefix, newLines.size() - commonSuffix), maxLines));
+        changes.addAll(markAll(Kind.SAME, oldLines.subList(oldLines.size() - commonSuffix, oldLines.size())));
         return changes;
     }
 
     /** Returns only the changed lines and their context. The result is empty if nothing changed. */
-    public static List<LineChange> near(List<LineChange> changes, int around) {
-        boolean[] near = new boolean[changes.size()];
-        for (int place = 0; place < near.length; place++) {
-            if (changes.get(place).kind() != Kind.SAME) {
-                Arrays.fill(near, Math.max(0, place - around), Math.min(near.length, place + around + 1), true);
+    public static List<LineChange> keepChangesWithContext(List<LineChange> changes, int contextLines) {
+        boolean[] included = new boolean[changes.size()];
+        for (int index = 0; index < included.length; index++) {
+            if (changes.get(index).kind() != Kind.SAME) {
+                Arrays.fill(included, Math.max(0, index - contextLines), Math.min(included.length, index + contextLines + 1), true);
             }
         }
-        List<LineChange> told = new ArrayList<>();
-        for (int place = 0; place < near.length; place++) {
-            if (near[place]) {
-                told.add(changes.get(place));
-            } else if (place > 0 && near[place - 1]) {
-                told.add(new LineChange(Kind.SAME, "…"));
+        List<LineChange> excerpt = new ArrayList<>();
+        for (int index = 0; index < included.length; index++) {
+            if (included[index]) {
+                excerpt.add(changes.get(index));
+            } else if (index > 0 && included[index - 1]) {
+                excerpt.add(new LineChange(Kind.SAME, "…"));
             }
         }
-        return told;
+        return excerpt;
     }
 
-    private static List<LineChange> all(Kind kind, List<String> lines) {
+    private static List<LineChange> markAll(Kind kind, List<String> lines) {
         return lines.stream().map(line -> new LineChange(kind, line)).toList();
     }
 
-    private static List<LineChange> middle(List<String> old, List<String> now, int maxLines) {
-        if (old.size() + now.size() > maxLines) {
-            return Stream.concat(all(Kind.REMOVED, old).stream(), all(Kind.ADDED, now).stream())
+    private static List<LineChange> diffMiddle(List<String> oldLines, List<String> newLines, int maxLines) {
+        if (oldLines.size() + newLines.size() > maxLines) {
+            return Stream.concat(markAll(Kind.REMOVED, oldLines).stream(), markAll(Kind.ADDED, newLines).stream())
                     .toList();
         }
         List<LineChange> changes = new ArrayList<>();
@@ -76,19 +76,19 @@ public record LineChange(Kind kind, String text) {
         List<LineChange> added = new ArrayList<>();
         int next = 0;
         for (AbstractDelta<String> delta :
-                DiffUtils.diff(old, now, new MyersDiffWithLinearSpace<>()).getDeltas()) {
+                DiffUtils.diff(oldLines, newLines, new MyersDiffWithLinearSpace<>()).getDeltas()) {
             int start = delta.getSource().getPosition();
             if (start > next) {
                 changes.addAll(added);
                 added.clear();
-                changes.addAll(all(Kind.SAME, old.subList(next, start)));
+                changes.addAll(markAll(Kind.SAME, oldLines.subList(next, start)));
             }
-            changes.addAll(all(Kind.REMOVED, delta.getSource().getLines()));
-            added.addAll(all(Kind.ADDED, delta.getTarget().getLines()));
+            changes.addAll(markAll(Kind.REMOVED, delta.getSource().getLines()));
+            added.addAll(markAll(Kind.ADDED, delta.getTarget().getLines()));
             next = Math.max(next, start + delta.getSource().size());
         }
         changes.addAll(added);
-        changes.addAll(all(Kind.SAME, old.subList(next, old.size())));
+        changes.addAll(markAll(Kind.SAME, oldLines.subList(next, oldLines.size())));
         return changes;
     }
 }

@@ -7,7 +7,7 @@ import io.convoy.program.model.Limit;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.Selector;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,26 +24,26 @@ import java.util.stream.Collectors;
 public record Selection(String pointer, String select, long clusters) {
 
     /** Returns the selection of every selector and of every limit that applies to a single value. */
-    public static List<Selection> of(Program program, List<Subject> fleet) {
+    public static List<Selection> of(Program program, List<SchedulingSubject> fleet) {
         List<Selection> selections = new ArrayList<>();
-        selectors(program)
+        collectSelectors(program)
                 .forEach((pointer, selector) -> selections.add(new Selection(
                         pointer,
                         selector.text(),
-                        fleet.stream().filter(selector::admits).count())));
+                        fleet.stream().filter(selector::matches).count())));
         List<Limit> rules = program.limits().rules();
         for (int i = 0; i < rules.size(); i++) {
             Limit rule = rules.get(i);
             String pointer = "/limits/rules/" + i + "/only";
             rule.only()
-                    .ifPresent(value -> selections.add(new Selection(pointer, value, having(rule.by(), value, fleet))));
+                    .ifPresent(value -> selections.add(new Selection(pointer, value, countClustersWithValue(rule.by(), value, fleet))));
         }
         return selections;
     }
 
-    private static long having(Dimension dimension, String value, List<Subject> fleet) {
+    private static long countClustersWithValue(Dimension dimension, String value, List<SchedulingSubject> fleet) {
         return fleet.stream()
-                .filter(subject -> subject.traits().in(dimension).contains(value))
+                .filter(subject -> subject.traits().valuesIn(dimension).contains(value))
                 .count();
     }
 
@@ -51,7 +51,7 @@ public record Selection(String pointer, String select, long clusters) {
      * Finds selectors, limits and cluster names that match no cluster. They are risky, because such a window or limit
      * restricts nothing.
      */
-    private static List<Problem> ofNothing(Program program, List<Subject> fleet) {
+    private static List<Problem> findEmptySelections(Program program, List<SchedulingSubject> fleet) {
         List<Problem> problems = new ArrayList<>();
         of(program, fleet).stream()
                 .filter(selection -> selection.clusters() == 0)
@@ -62,7 +62,7 @@ public record Selection(String pointer, String select, long clusters) {
         for (int i = 0; i < program.waves().size(); i++) {
             for (ClusterName cluster : program.waves().get(i).clusters()) {
                 if (!names.contains(cluster.value())) {
-                    problems.add(Problem.at("/waves/" + i + "/clusters", unknown(cluster, names)));
+                    problems.add(Problem.at("/waves/" + i + "/clusters", describeUnknownCluster(cluster, names)));
                 }
             }
         }
@@ -70,10 +70,10 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /** Lists the empty selections that the earlier program does not have in the same section, wherever they have moved within it. */
-    public static List<Problem> listNewlyEmpty(Program program, Program earlier, List<Subject> fleet) {
+    public static List<Problem> listNewlyEmpty(Program program, Program earlier, List<SchedulingSubject> fleet) {
         Set<String> accepted =
-                ofNothing(earlier, fleet).stream().map(Selection::withoutIndex).collect(Collectors.toSet());
-        return ofNothing(program, fleet).stream()
+                findEmptySelections(earlier, fleet).stream().map(Selection::withoutIndex).collect(Collectors.toSet());
+        return findEmptySelections(program, fleet).stream()
                 .filter(problem -> !accepted.contains(withoutIndex(problem)))
                 .toList();
     }
@@ -83,15 +83,15 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /** Returns a message that the cluster does not exist, with the most similar name as a suggestion. */
-    private static String unknown(ClusterName cluster, Set<String> names) {
+    private static String describeUnknownCluster(ClusterName cluster, Set<String> names) {
         return "There is no cluster '" + cluster + "' in the inventory"
                 + NearestWord.find(cluster.value(), names)
-                        .map(near -> ": did you mean '" + near + "'?")
+                        .map(nearest -> ": did you mean '" + nearest + "'?")
                         .orElse("");
     }
 
     /** Returns all selectors of a program, keyed by JSON pointer. */
-    static Map<String, Selector> selectors(Program program) {
+    static Map<String, Selector> collectSelectors(Program program) {
         Map<String, Selector> selectors = new LinkedHashMap<>();
         for (int i = 0; i < program.windows().size(); i++) {
             String pointer = "/windows/" + i + "/select";

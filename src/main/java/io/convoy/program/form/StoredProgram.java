@@ -15,37 +15,37 @@ import java.util.List;
  *
  * @param hookProblems one problem for each skipped hook
  */
-public record StoredProgram(Program program, List<Problem> leftOut) {
+public record StoredProgram(Program program, List<Problem> hookProblems) {
 
     public StoredProgram {
-        leftOut = List.copyOf(leftOut);
+        hookProblems = List.copyOf(hookProblems);
     }
 
     /**
      * Parses a stored program, and throws {@link IllegalArgumentException} if anything other than a hook is unreadable.
      */
-    public static StoredProgram read(String json) {
+    public static StoredProgram parse(String json) {
         try {
-            JsonNode tree = ProgramForm.JSON.readTree(json);
-            List<Problem> leftOut = leaveOut(tree.path("hooks"));
-            return new StoredProgram(ProgramForm.program(tree), leftOut);
+            JsonNode tree = ProgramSerializer.JSON.readTree(json);
+            List<Problem> hookProblems = removeUnreadableHooks(tree.path("hooks"));
+            return new StoredProgram(ProgramSerializer.fromTree(tree), hookProblems);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(JsonProblem.of(e).toString(), e);
+            throw new IllegalArgumentException(JsonErrorTranslator.toProblem(e).toString(), e);
         }
     }
 
-    private static List<Problem> leaveOut(JsonNode hooks) {
-        List<Problem> leftOut = new ArrayList<>();
-        int place = 0;
-        for (Iterator<JsonNode> each = hooks.iterator(); each.hasNext(); place++) {
+    private static List<Problem> removeUnreadableHooks(JsonNode hooks) {
+        List<Problem> hookProblems = new ArrayList<>();
+        int index = 0;
+        for (Iterator<JsonNode> iterator = hooks.iterator(); iterator.hasNext(); index++) {
             try {
-                ProgramForm.JSON.treeToValue(each.next(), Hook.class);
+                ProgramSerializer.JSON.treeToValue(iterator.next(), Hook.class);
             } catch (JsonProcessingException | IllegalArgumentException e) {
                 // The exception's message is not reported, because it may contain the receiver's secret.
-                leftOut.add(Problem.at("/hooks/" + place, "it cannot be read: write the program again"));
-                each.remove();
+                hookProblems.add(Problem.at("/hooks/" + index, "it cannot be read: write the program again"));
+                iterator.remove();
             }
         }
-        return leftOut;
+        return hookProblems;
     }
 }

@@ -12,21 +12,21 @@ import java.util.Properties;
 /** Resolves the time zone names that calendars use, both IANA and Windows names. */
 final class ZoneNames {
 
-    private static final Properties WINDOWS = load();
+    private static final Properties WINDOWS_ZONES = loadWindowsZones();
 
     private ZoneNames() {}
 
     /** Returns the zone with the given name, or empty if the name is unknown. */
-    static Optional<ZoneId> find(String name) {
-        String bare = name.strip().replace("\"", "");
+    static Optional<ZoneId> findZone(String name) {
+        String cleanedName = name.strip().replace("\"", "");
         try {
-            return Optional.of(ZoneId.of(WINDOWS.getProperty(bare.replace(' ', '_'), bare)));
+            return Optional.of(ZoneId.of(WINDOWS_ZONES.getProperty(cleanedName.replace(' ', '_'), cleanedName)));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
     }
 
-    private static Properties load() {
+    private static Properties loadWindowsZones() {
         Properties names = new Properties();
         try (InputStream file =
                 Objects.requireNonNull(ZoneNames.class.getResourceAsStream("windows-zones.properties"))) {

@@ -2,7 +2,7 @@ package io.convoy.program.model;
 
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.Selector;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.util.Optional;
 
 /**
@@ -15,15 +15,15 @@ import java.util.Optional;
  */
 public record Dependency(Selector clusters, Selector after, Optional<Dimension> sharing) {
 
-    public boolean binds(Subject waiting, Subject first) {
-        return !waiting.name().equals(first.name())
-                && clusters.admits(waiting)
-                && after.admits(first)
-                && sharing.map(dimension -> share(dimension, waiting, first)).orElse(true);
+    public boolean requiresWaiting(SchedulingSubject dependent, SchedulingSubject prerequisite) {
+        return !dependent.name().equals(prerequisite.name())
+                && clusters.matches(dependent)
+                && after.matches(prerequisite)
+                && sharing.map(dimension -> shareValue(dimension, dependent, prerequisite)).orElse(true);
     }
 
-    private static boolean share(Dimension dimension, Subject one, Subject other) {
-        return one.traits().in(dimension).stream()
-                .anyMatch(value -> other.traits().in(dimension).contains(value));
+    private static boolean shareValue(Dimension dimension, SchedulingSubject first, SchedulingSubject second) {
+        return first.traits().valuesIn(dimension).stream()
+                .anyMatch(value -> second.traits().valuesIn(dimension).contains(value));
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.program.model;
 
 import io.convoy.program.selection.Selector;
-import io.convoy.program.times.Freeze;
+import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Span;
 import io.convoy.program.times.Window;
 import java.time.Instant;
@@ -22,12 +22,12 @@ public record ImportedCalendar(
         String name, String as, Optional<Selector> select, int events, Instant from, Instant until) {
 
     /** Returns all imported calendars of a program, sorted by name. */
-    public static List<ImportedCalendar> of(Program program) {
+    public static List<ImportedCalendar> listAll(Program program) {
         Stream<String> names = Stream.concat(
                 program.freezes().stream().flatMap(freeze -> findCalendar(freeze).stream()),
                 program.windows().stream().flatMap(window -> findCalendar(window).stream()));
         return names.collect(java.util.stream.Collectors.toCollection(TreeSet::new)).stream()
-                .map(name -> of(program, name))
+                .map(name -> summarise(program, name))
                 .toList();
     }
 
@@ -35,7 +35,7 @@ public record ImportedCalendar(
      * Returns the calendar that a freeze came from. The first release did not record it, but numbered a calendar's
      * freezes from 1 and gave each a time zone.
      */
-    private static Optional<String> findCalendar(Freeze freeze) {
+    private static Optional<String> findCalendar(ChangeFreeze freeze) {
         boolean isFirstOfOldImport =
                 freeze.name().matches(".+-1") && freeze.timeZone().isPresent();
         return freeze.calendar()
@@ -53,29 +53,29 @@ public record ImportedCalendar(
                 .filter(name -> !window.spans().isEmpty()));
     }
 
-    private static ImportedCalendar of(Program program, String name) {
-        List<Freeze> freezes = program.freezes().stream()
-                .filter(freeze -> Program.isOf(name, freeze))
+    private static ImportedCalendar summarise(Program program, String name) {
+        List<ChangeFreeze> freezes = program.freezes().stream()
+                .filter(freeze -> Program.isFromCalendar(name, freeze))
                 .toList();
         if (!freezes.isEmpty()) {
-            return of(
+            return fromSpans(
                     name,
                     "freeze",
                     freezes.get(0).select(),
-                    freezes.stream().map(Freeze::span).toList());
+                    freezes.stream().map(ChangeFreeze::span).toList());
         }
         Window window = program.windows().stream()
-                .filter(one -> Program.isOf(name, one))
+                .filter(candidate -> Program.isFromCalendar(name, candidate))
                 .findFirst()
                 .orElseThrow();
-        return of(name, "window", window.select(), window.openings(Instant.EPOCH, Instant.MAX));
+        return fromSpans(name, "window", window.select(), window.openingsBetween(Instant.EPOCH, Instant.MAX));
     }
 
-    private static ImportedCalendar of(String name, String as, Optional<Selector> select, List<Span> spans) {
+    private static ImportedCalendar fromSpans(String name, String importKind, Optional<Selector> select, List<Span> spans) {
         Instant from =
                 spans.stream().map(Span::from).min(Comparator.naturalOrder()).orElseThrow();
         Instant until =
                 spans.stream().map(Span::to).max(Comparator.naturalOrder()).orElseThrow();
-        return new ImportedCalendar(name, as, select, spans.size(), from, until);
+        return new ImportedCalendar(name, importKind, select, spans.size(), from, until);
     }
 }

@@ -24,19 +24,19 @@ public record Limit(
         Optional<Long> pastReturn) {
 
     public Limit {
-        only = only.map(by::canonical);
+        only = only.map(by::canonicalise);
     }
 
-    public Stream<Bound> bounds() {
+    public Stream<LimitBound> bounds() {
         return Stream.of(
-                        clusters.map(most -> bound(Measure.CLUSTERS, most)),
-                        nodes.map(most -> bound(Measure.NODES, most)),
-                        bytesPerSecond.map(most -> bound(Measure.BYTES_PER_SECOND, most.bytes())),
-                        pastReturn.map(most -> bound(Measure.PAST_RETURN, most)))
+                        clusters.map(max -> toBound(LimitMeasure.CLUSTERS, max)),
+                        nodes.map(max -> toBound(LimitMeasure.NODES, max)),
+                        bytesPerSecond.map(max -> toBound(LimitMeasure.BYTES_PER_SECOND, max.bytes())),
+                        pastReturn.map(max -> toBound(LimitMeasure.PAST_RETURN, max)))
                 .flatMap(Optional::stream);
     }
 
-    private Bound bound(Measure measure, long most) {
-        return new Bound(by, only, measure, most);
+    private LimitBound toBound(LimitMeasure measure, long max) {
+        return new LimitBound(by, only, measure, max);
     }
 }

@@ -19,7 +19,7 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
 
     /** The number of on-call operators, and how many migrating clusters each can supervise. */
     public record OnCall(int people, int clustersEach) {
-        long watched() {
+        long maxClusters() {
             return (long) people * clustersEach;
         }
     }
@@ -29,15 +29,15 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
     }
 
     /** Creates limits that bound only the number of migrating clusters. */
-    public static Limits ofClusters(int most) {
-        return new Limits(Optional.of(most), Optional.empty(), List.of());
+    public static Limits ofClusters(int max) {
+        return new Limits(Optional.of(max), Optional.empty(), List.of());
     }
 
     /** Returns all bounds, without duplicates. */
-    public List<Bound> bounds() {
+    public List<LimitBound> bounds() {
         return Stream.of(
-                        fleet().stream(),
-                        onCall.stream().map(people -> fleet(people.watched())),
+                        findFleetBound().stream(),
+                        onCall.stream().map(team -> fleetBoundOf(team.maxClusters())),
                         rules.stream().flatMap(Limit::bounds))
                 .flatMap(bounds -> bounds)
                 .distinct()
@@ -45,16 +45,16 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
     }
 
     /** Returns whether any bound counts the given measure. */
-    public boolean count(Measure measure) {
+    public boolean hasBoundOn(LimitMeasure measure) {
         return bounds().stream().anyMatch(bound -> bound.measure() == measure);
     }
 
-    private Optional<Bound> fleet() {
-        boolean silent = onCall.isEmpty() && rules.isEmpty();
-        return clusters.or(() -> silent ? Optional.of(1) : Optional.empty()).map(Limits::fleet);
+    private Optional<LimitBound> findFleetBound() {
+        boolean hasNoOtherLimits = onCall.isEmpty() && rules.isEmpty();
+        return clusters.or(() -> hasNoOtherLimits ? Optional.of(1) : Optional.empty()).map(Limits::fleetBoundOf);
     }
 
-    private static Bound fleet(long most) {
-        return new Bound(Dimension.FLEET, Optional.empty(), Measure.CLUSTERS, most);
+    private static LimitBound fleetBoundOf(long max) {
+        return new LimitBound(Dimension.FLEET, Optional.empty(), LimitMeasure.CLUSTERS, max);
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.program.model;
 
 import io.convoy.base.ClusterName;
 import io.convoy.program.selection.DurationModel;
-import io.convoy.program.times.Freeze;
+import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Window;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 public record Program(
         Limits limits,
         List<Window> windows,
-        List<Freeze> freezes,
+        List<ChangeFreeze> freezes,
         List<Wave> waves,
         List<Dependency> dependencies,
-        Optional<Failures> failures,
+        Optional<FailureLimit> failures,
         Optional<DurationModel> pace,
         List<Hook> hooks) {
 
@@ -46,22 +46,22 @@ public record Program(
     }
 
     /** Returns a copy with the given windows and freezes. */
-    public Program with(List<Window> otherWindows, List<Freeze> otherFreezes) {
-        return new Program(limits, otherWindows, otherFreezes, waves, dependencies, failures, pace, hooks);
+    public Program withWindowsAndFreezes(List<Window> newWindows, List<ChangeFreeze> newFreezes) {
+        return new Program(limits, newWindows, newFreezes, waves, dependencies, failures, pace, hooks);
     }
 
     /** Returns a copy without the windows and freezes that were imported from a calendar. */
     public Program withoutCalendar(String name) {
-        return with(
-                windows.stream().filter(window -> !isOf(name, window)).toList(),
-                freezes.stream().filter(freeze -> !isOf(name, freeze)).toList());
+        return withWindowsAndFreezes(
+                windows.stream().filter(window -> !isFromCalendar(name, window)).toList(),
+                freezes.stream().filter(freeze -> !isFromCalendar(name, freeze)).toList());
     }
 
     /**
      * Returns whether a window was imported from the calendar. Older windows do not record their calendar and are
      * recognised by their name and spans.
      */
-    static boolean isOf(String calendar, Window window) {
+    static boolean isFromCalendar(String calendar, Window window) {
         return window.calendar()
                 .map(calendar::equals)
                 .orElseGet(
@@ -72,7 +72,7 @@ public record Program(
      * Returns whether a freeze was imported from the calendar. Older freezes do not record their calendar and are
      * recognised by their numbered names.
      */
-    static boolean isOf(String calendar, Freeze freeze) {
+    static boolean isFromCalendar(String calendar, ChangeFreeze freeze) {
         return freeze.calendar()
                 .map(calendar::equals)
                 .orElseGet(() -> freeze.name().startsWith(calendar + "-")
@@ -80,8 +80,8 @@ public record Program(
     }
 
     /** Returns a copy with the given limits. */
-    public Program with(Limits others) {
-        return new Program(others, windows, freezes, waves, dependencies, failures, pace, hooks);
+    public Program withLimits(Limits newLimits) {
+        return new Program(newLimits, windows, freezes, waves, dependencies, failures, pace, hooks);
     }
 
     /** Returns a copy without dependencies between clusters. */
@@ -89,27 +89,27 @@ public record Program(
         return new Program(limits, windows, freezes, waves, List.of(), failures, pace, hooks);
     }
 
-    public DurationModel paceOrUsual() {
-        return pace.orElse(DurationModel.USUAL);
+    public DurationModel durationModelOrDefault() {
+        return pace.orElse(DurationModel.DEFAULT);
     }
 
-    public Optional<Wave> wave(String name) {
+    public Optional<Wave> findWave(String name) {
         return waves.stream().filter(wave -> wave.name().equals(name)).findFirst();
     }
 
     /** Returns a copy in which the clusters are appended to the given wave and removed from all other waves' lists. */
-    public Program placing(List<ClusterName> placed, String wave) {
-        Set<ClusterName> moved = Set.copyOf(placed);
+    public Program withClustersInWave(List<ClusterName> clusters, String waveName) {
+        Set<ClusterName> movedClusters = Set.copyOf(clusters);
         return withWaves(waves.stream()
-                .map(one -> one.naming(Stream.concat(
-                                one.clusters().stream().filter(cluster -> !moved.contains(cluster)),
-                                one.name().equals(wave) ? placed.stream() : Stream.empty())
+                .map(existing -> existing.withNamedClusters(Stream.concat(
+                                existing.clusters().stream().filter(cluster -> !movedClusters.contains(cluster)),
+                                existing.name().equals(waveName) ? clusters.stream() : Stream.empty())
                         .toList()))
                 .toList());
     }
 
     /** Returns a copy with the given waves. */
-    public Program withWaves(List<Wave> others) {
-        return new Program(limits, windows, freezes, others, dependencies, failures, pace, hooks);
+    public Program withWaves(List<Wave> newWaves) {
+        return new Program(limits, windows, freezes, newWaves, dependencies, failures, pace, hooks);
     }
 }

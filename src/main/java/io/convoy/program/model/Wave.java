@@ -30,7 +30,7 @@ public record Wave(
         Optional<Integer> pilots,
         Optional<Duration> soak,
         Optional<Duration> clusterSoak,
-        Optional<Failures> failures) {
+        Optional<FailureLimit> failures) {
 
     /** The order in which admission considers the clusters of a wave. */
     public enum Order {
@@ -63,10 +63,10 @@ public record Wave(
     }
 
     /** Returns a copy with exactly the given clusters in the given order, dropping the selector and the ordering. */
-    public Wave listing(List<ClusterName> listed) {
+    public Wave withExactClusters(List<ClusterName> exactClusters) {
         return new Wave(
                 name,
-                listed,
+                exactClusters,
                 Optional.empty(),
                 Optional.empty(),
                 after,
@@ -78,19 +78,19 @@ public record Wave(
     }
 
     /** Returns a copy with another list of named clusters, keeping the selector. */
-    Wave naming(List<ClusterName> named) {
-        return new Wave(name, named, select, order, after, notBefore, pilots, soak, clusterSoak, failures);
+    Wave withNamedClusters(List<ClusterName> namedClusters) {
+        return new Wave(name, namedClusters, select, order, after, notBefore, pilots, soak, clusterSoak, failures);
     }
 
     public int pilotCount() {
         return pilots.orElse(0);
     }
 
-    public Duration soaking() {
+    public Duration soakDuration() {
         return soak.orElse(Duration.ZERO);
     }
 
-    public Duration clusterSoaking() {
+    public Duration clusterSoakDuration() {
         return clusterSoak.orElse(Duration.ZERO);
     }
 }

@@ -13,9 +13,9 @@ public record Condition(String field, Comparison comparison, List<String> values
 
     private static final String QUOTED_LABEL = "label:\"[^\"]*+(?:\"\"[^\"]*+)*+\"";
 
-    private static final Pattern FORM =
+    private static final Pattern SYNTAX =
             Pattern.compile("(" + QUOTED_LABEL + "|\\S+?)\\s*(!=|<=|>=|=|<|>)\\s*(.+)", Pattern.DOTALL);
-    private static final Set<String> NUMBERS = Set.of("nodes", "data");
+    private static final Set<String> NUMERIC_FIELDS = Set.of("nodes", "data");
 
     /** The comparison operator of a condition. */
     enum Comparison {
@@ -34,19 +34,19 @@ public record Condition(String field, Comparison comparison, List<String> values
 
         static Comparison of(String sign) {
             return Arrays.stream(values())
-                    .filter(one -> one.sign.equals(sign))
+                    .filter(comparison -> comparison.sign.equals(sign))
                     .findFirst()
                     .orElseThrow();
         }
 
-        boolean holds(int order) {
+        boolean isSatisfiedBy(int comparisonResult) {
             return switch (this) {
-                case IS -> order == 0;
-                case IS_NOT -> order != 0;
-                case LESS -> order < 0;
-                case AT_MOST -> order <= 0;
-                case MORE -> order > 0;
-                case AT_LEAST -> order >= 0;
+                case IS -> comparisonResult == 0;
+                case IS_NOT -> comparisonResult != 0;
+                case LESS -> comparisonResult < 0;
+                case AT_MOST -> comparisonResult <= 0;
+                case MORE -> comparisonResult > 0;
+                case AT_LEAST -> comparisonResult >= 0;
             };
         }
     }
@@ -57,26 +57,26 @@ public record Condition(String field, Comparison comparison, List<String> values
 
     /** Parses a condition, and throws an {@link IllegalArgumentException} that explains any mistake in the text. */
     static Condition parse(String text) {
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("'" + text
                     + "' is not a condition: write kind=kafka, region!=aws/us-east-1, nodes<=12, data<5TiB or"
                     + " label:\"cost center\"=CC-1");
         }
         String field = matcher.group(1);
-        List<String> values = SelectorParts.values(matcher.group(3));
-        Condition condition = new Condition(field, Comparison.of(matcher.group(2)), canonical(field, values));
-        condition.check(text);
+        List<String> values = SelectorTokenizer.splitValues(matcher.group(3));
+        Condition condition = new Condition(field, Comparison.of(matcher.group(2)), canonicaliseValues(field, values));
+        condition.validate(text);
         return condition;
     }
 
-    private static List<String> canonical(String field, List<String> values) {
-        if (NUMBERS.contains(field)) {
+    private static List<String> canonicaliseValues(String field, List<String> values) {
+        if (NUMERIC_FIELDS.contains(field)) {
             return values;
         }
         return field.equals("name")
                 ? values.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList()
-                : values.stream().map(new Dimension(field)::canonical).toList();
+                : values.stream().map(new Dimension(field)::canonicalise).toList();
     }
 
     /**
@@ -88,9 +88,9 @@ public record Condition(String field, Comparison comparison, List<String> values
                 || (!field.startsWith("label:") && values.stream().skip(1).anyMatch(value -> value.contains("=")));
     }
 
-    private void check(String text) {
-        if (NUMBERS.contains(field)) {
-            values.forEach(this::amount);
+    private void validate(String text) {
+        if (NUMERIC_FIELDS.contains(field)) {
+            values.forEach(this::parseAmount);
             return;
         }
         if (comparison != Comparison.IS && comparison != Comparison.IS_NOT) {
@@ -101,23 +101,23 @@ public record Condition(String field, Comparison comparison, List<String> values
         }
     }
 
-    boolean admits(Subject subject) {
-        if (NUMBERS.contains(field)) {
-            long is = field.equals("nodes") ? subject.nodes() : subject.dataBytes();
-            return values.stream().anyMatch(value -> comparison.holds(Long.compare(is, amount(value))));
+    boolean matches(SchedulingSubject subject) {
+        if (NUMERIC_FIELDS.contains(field)) {
+            long actual = field.equals("nodes") ? subject.nodes() : subject.dataBytes();
+            return values.stream().anyMatch(value -> comparison.isSatisfiedBy(Long.compare(actual, parseAmount(value))));
         }
-        boolean among = words(subject).stream()
-                .anyMatch(word -> values.stream().anyMatch(value -> Wildcards.fits(word, value)));
-        return comparison == Comparison.IS ? among : !among;
+        boolean anyMatches = valuesOf(subject).stream()
+                .anyMatch(actualValue -> values.stream().anyMatch(value -> Wildcards.matches(actualValue, value)));
+        return comparison == Comparison.IS ? anyMatches : !anyMatches;
     }
 
-    private Set<String> words(Subject subject) {
+    private Set<String> valuesOf(SchedulingSubject subject) {
         return field.equals("name")
                 ? Set.of(subject.name().value())
-                : subject.traits().in(new Dimension(field));
+                : subject.traits().valuesIn(new Dimension(field));
     }
 
-    private long amount(String value) {
+    private long parseAmount(String value) {
         if (field.equals("data")) {
             return ByteSize.parse(value).bytes();
         }

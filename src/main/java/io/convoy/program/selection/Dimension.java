@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  */
 public record Dimension(@JsonValue String word) {
 
-    private static final String WORDS = "fleet|kind|provider|region|zone|customer|environment|tier|team|zookeeper|link";
-    private static final Pattern FORM = Pattern.compile(WORDS + "|label:.+", Pattern.DOTALL);
+    private static final String BUILT_IN_NAMES = "fleet|kind|provider|region|zone|customer|environment|tier|team|zookeeper|link";
+    private static final Pattern SYNTAX = Pattern.compile(BUILT_IN_NAMES + "|label:.+", Pattern.DOTALL);
 
     public static final Dimension FLEET = new Dimension("fleet");
     public static final Dimension KIND = new Dimension("kind");
@@ -30,35 +30,35 @@ public record Dimension(@JsonValue String word) {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Dimension {
-        word = unquoted(word);
-        if (!FORM.matcher(word).matches()) {
+        word = unquoteLabel(word);
+        if (!SYNTAX.matcher(word).matches()) {
             throw new IllegalArgumentException("'" + word + "' is not a property that clusters are counted by: write"
                     + " one of "
-                    + WORDS.replace("|", ", ") + " or label:NAME");
+                    + BUILT_IN_NAMES.replace("|", ", ") + " or label:NAME");
         }
     }
 
-    public static Dimension label(String name) {
+    public static Dimension ofLabel(String name) {
         return new Dimension("label:" + name);
     }
 
     /**
      * Normalises a value as the inventory does, which stores kinds, environments, providers and regions in lower case.
      */
-    public String canonical(String value) {
+    public String canonicalise(String value) {
         return switch (word) {
             case "kind", "environment", "provider", "region", "link" -> value.toLowerCase(Locale.ROOT);
-            case "zone" -> lowerUpToRack(value);
+            case "zone" -> lowerCaseExceptRack(value);
             default -> value;
         };
     }
 
-    private static String lowerUpToRack(String zone) {
-        int rack = zone.indexOf('/', zone.indexOf('/') + 1);
-        return rack < 0 ? zone : zone.substring(0, rack).toLowerCase(Locale.ROOT) + zone.substring(rack);
+    private static String lowerCaseExceptRack(String zone) {
+        int rackSeparator = zone.indexOf('/', zone.indexOf('/') + 1);
+        return rackSeparator < 0 ? zone : zone.substring(0, rackSeparator).toLowerCase(Locale.ROOT) + zone.substring(rackSeparator);
     }
 
-    private static String unquoted(String text) {
+    private static String unquoteLabel(String text) {
         boolean quoted = text.startsWith("label:\"") && text.endsWith("\"") && text.length() > "label:\"\"".length();
         return quoted
                 ? "label:"

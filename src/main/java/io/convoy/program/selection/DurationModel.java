@@ -14,28 +14,28 @@ import java.util.Optional;
 public record DurationModel(
         Optional<ByteSize> bytesPerSecondPerNode, Optional<Duration> preparation, Optional<Duration> completion) {
 
-    public static final DurationModel USUAL = new DurationModel(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final DurationModel DEFAULT = new DurationModel(Optional.empty(), Optional.empty(), Optional.empty());
 
-    private static final ByteSize USUAL_RATE = ByteSize.parse("20MiB");
+    private static final ByteSize DEFAULT_RATE = ByteSize.parse("20MiB");
 
-    public long nodeRate() {
-        return bytesPerSecondPerNode.orElse(USUAL_RATE).bytes();
+    public long nodeBytesPerSecond() {
+        return bytesPerSecondPerNode.orElse(DEFAULT_RATE).bytes();
     }
 
-    public Duration beforeData() {
+    public Duration preparationTime() {
         return preparation.orElse(Duration.ofHours(2));
     }
 
-    public Duration afterData() {
+    public Duration completionTime() {
         return completion.orElse(Duration.ofHours(4));
     }
 
     /** Estimates the time to stream the given amount of data to the given number of nodes. */
-    public Duration streaming(int nodes, long bytes) {
-        return nodes == 0 ? Duration.ZERO : Duration.ofSeconds(bytes / (Math.max(1, nodeRate()) * nodes));
+    public Duration estimateStreaming(int nodes, long bytes) {
+        return nodes == 0 ? Duration.ZERO : Duration.ofSeconds(bytes / (Math.max(1, nodeBytesPerSecond()) * nodes));
     }
 
-    Duration expected(int nodes, long bytes) {
-        return beforeData().plus(streaming(nodes, bytes)).plus(afterData());
+    Duration estimateTotal(int nodes, long bytes) {
+        return preparationTime().plus(estimateStreaming(nodes, bytes)).plus(completionTime());
     }
 }

@@ -21,11 +21,11 @@ public record Selector(@JsonValue String text, List<Condition> conditions) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Selector parse(String text) {
         return new Selector(
-                text, SelectorParts.of(text).stream().map(Condition::parse).toList());
+                text, SelectorTokenizer.splitConditions(text).stream().map(Condition::parse).toList());
     }
 
-    public boolean admits(Subject subject) {
-        return conditions.stream().allMatch(condition -> condition.admits(subject));
+    public boolean matches(SchedulingSubject subject) {
+        return conditions.stream().allMatch(condition -> condition.matches(subject));
     }
 
     @Override

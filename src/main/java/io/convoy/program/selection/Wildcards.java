@@ -8,24 +8,24 @@ public final class Wildcards {
 
     private Wildcards() {}
 
-    public static boolean fits(String text, String pattern) {
-        String[] pieces = pattern.split("\\*", -1);
-        String last = pieces[pieces.length - 1];
-        if (pieces.length == 1) {
+    public static boolean matches(String text, String pattern) {
+        String[] literals = pattern.split("\\*", -1);
+        String suffix = literals[literals.length - 1];
+        if (literals.length == 1) {
             return text.equals(pattern);
         }
-        int end = text.length() - last.length();
-        if (!text.startsWith(pieces[0]) || !text.endsWith(last) || end < pieces[0].length()) {
+        int end = text.length() - suffix.length();
+        if (!text.startsWith(literals[0]) || !text.endsWith(suffix) || end < literals[0].length()) {
             return false;
         }
-        int from = pieces[0].length();
-        for (int i = 1; i < pieces.length - 1; i++) {
+        int searchStart = literals[0].length();
+        for (int i = 1; i < literals.length - 1; i++) {
             // The earliest match is always best, because it leaves the most text for the remaining literals.
-            int found = text.indexOf(pieces[i], from);
-            if (found < 0 || found + pieces[i].length() > end) {
+            int matchIndex = text.indexOf(literals[i], searchStart);
+            if (matchIndex < 0 || matchIndex + literals[i].length() > end) {
                 return false;
             }
-            from = found + pieces[i].length();
+            searchStart = matchIndex + literals[i].length();
         }
         return true;
     }

@@ -27,30 +27,30 @@ final class CronOpenings {
     private static final CronParser UNIX = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
     private static final LocalDate ANY_DAY = LocalDate.EPOCH;
 
-    private final ExecutionTime times;
-    private final ExecutionTime days;
-    private final ExecutionTime minutes;
-    private final List<Run> runs;
-    private final Duration lasts;
+    private final ExecutionTime schedule;
+    private final ExecutionTime daySchedule;
+    private final ExecutionTime timeOfDaySchedule;
+    private final List<MergedOpening> dailyOpenings;
+    private final Duration length;
     private final ZoneId zone;
 
     /**
      * A series of overlapping or adjacent openings within a day, given by the local start times of the first and the
      * last.
      */
-    private record Run(LocalTime first, LocalTime last) {}
+    private record MergedOpening(LocalTime firstStart, LocalTime lastStart) {}
 
-    CronOpenings(String cron, Duration lasts, ZoneId zone) {
+    CronOpenings(String cron, Duration length, ZoneId zone) {
         String[] fields = UNIX.parse(cron).asString().split(" ", -1);
-        this.times = ExecutionTime.forCron(UNIX.parse(cron));
-        this.days = ExecutionTime.forCron(UNIX.parse("0 0 " + fields[2] + " " + fields[3] + " " + fields[4]));
-        this.lasts = lasts;
+        this.schedule = ExecutionTime.forCron(UNIX.parse(cron));
+        this.daySchedule = ExecutionTime.forCron(UNIX.parse("0 0 " + fields[2] + " " + fields[3] + " " + fields[4]));
+        this.length = length;
         this.zone = zone;
-        this.minutes = ExecutionTime.forCron(UNIX.parse(fields[0] + " " + fields[1] + " * * *"));
-        this.runs = runs(minutes, lasts);
+        this.timeOfDaySchedule = ExecutionTime.forCron(UNIX.parse(fields[0] + " " + fields[1] + " * * *"));
+        this.dailyOpenings = mergeDailyOpenings(timeOfDaySchedule, length);
     }
 
-    static void check(String cron) {
+    static void validate(String cron) {
         try {
             UNIX.parse(cron);
         } catch (IllegalArgumentException e) {
@@ -59,7 +59,7 @@ final class CronOpenings {
         }
     }
 
-    static boolean everCome(String cron) {
+    static boolean hasAnyOccurrence(String cron) {
         return ExecutionTime.forCron(UNIX.parse(cron))
                 .nextExecution(ANY_DAY.atStartOfDay(ZoneOffset.UTC))
                 .isPresent();
@@ -69,85 +69,85 @@ final class CronOpenings {
      * Returns the openings between two instants in chronological order. The first may start before {@code since}, on
      * the same day.
      */
-    List<Span> between(Instant since, Instant until) {
+    List<Span> openingsBetween(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();
-        LocalDate last = LocalDate.ofInstant(until, zone);
+        LocalDate lastDay = LocalDate.ofInstant(until, zone);
         // The matching dates are the same in every zone, and in UTC every day has a midnight.
-        Optional<ZonedDateTime> day = days.nextExecution(
+        Optional<ZonedDateTime> day = daySchedule.nextExecution(
                 LocalDate.ofInstant(since, zone).atStartOfDay(ZoneOffset.UTC).minusNanos(1));
-        while (day.isPresent() && !day.get().toLocalDate().isAfter(last)) {
-            addDay(openings, day.get().toLocalDate());
-            day = days.nextExecution(day.get());
+        while (day.isPresent() && !day.get().toLocalDate().isAfter(lastDay)) {
+            addOpeningsOfDay(openings, day.get().toLocalDate());
+            day = daySchedule.nextExecution(day.get());
         }
         openings.removeIf(
                 opening -> !opening.from().isBefore(until) || !opening.to().isAfter(since));
         return openings;
     }
 
-    private void addDay(List<Span> openings, LocalDate day) {
-        ZonedDateTime begin = day.atStartOfDay(zone);
+    private void addOpeningsOfDay(List<Span> openings, LocalDate day) {
+        ZonedDateTime dayStart = day.atStartOfDay(zone);
         ZonedDateTime end = day.plusDays(1).atStartOfDay(zone);
-        if (begin.minusNanos(1).getOffset().equals(end.getOffset())) {
-            for (Run run : runs) {
+        if (dayStart.minusNanos(1).getOffset().equals(end.getOffset())) {
+            for (MergedOpening merged : dailyOpenings) {
                 openings.add(new Span(
-                        day.atTime(run.first()).atZone(zone).toInstant(),
-                        day.atTime(run.last()).atZone(zone).toInstant().plus(lasts)));
+                        day.atTime(merged.firstStart()).atZone(zone).toInstant(),
+                        day.atTime(merged.lastStart()).atZone(zone).toInstant().plus(length)));
             }
         } else {
             // On a day with a clock change, continue from the previous execution, which decides how a repeated hour is
             // read.
-            ZonedDateTime before = times.lastExecution(begin).orElse(begin.minusNanos(1));
-            addSkipped(openings, begin);
-            openingsOf(times, before, end).forEach(from -> openings.add(opening(from)));
+            ZonedDateTime previousExecution = schedule.lastExecution(dayStart).orElse(dayStart.minusNanos(1));
+            addOpeningInDstGap(openings, dayStart);
+            listExecutions(schedule, previousExecution, end).forEach(from -> openings.add(openingAt(from)));
             openings.sort(Comparator.comparing(Span::from));
         }
     }
 
     /** Adds an opening at the moment when the clocks go forward, if the expression would fire in the skipped hour. */
-    private void addSkipped(List<Span> openings, ZonedDateTime begin) {
-        ZoneOffsetTransition change =
-                zone.getRules().nextTransition(begin.toInstant().minusNanos(1));
-        boolean skipped = change.isGap()
-                && !openingsOf(
-                                minutes,
-                                change.getDateTimeBefore()
+    private void addOpeningInDstGap(List<Span> openings, ZonedDateTime dayStart) {
+        ZoneOffsetTransition transition =
+                zone.getRules().nextTransition(dayStart.toInstant().minusNanos(1));
+        boolean opensInGap = transition.isGap()
+                && !listExecutions(
+                                timeOfDaySchedule,
+                                transition.getDateTimeBefore()
                                         .atZone(ZoneOffset.UTC)
                                         .minusNanos(1),
-                                change.getDateTimeAfter().atZone(ZoneOffset.UTC))
+                                transition.getDateTimeAfter().atZone(ZoneOffset.UTC))
                         .isEmpty();
-        if (skipped) {
-            openings.add(new Span(change.getInstant(), change.getInstant().plus(lasts)));
+        if (opensInGap) {
+            openings.add(new Span(transition.getInstant(), transition.getInstant().plus(length)));
         }
     }
 
-    private Span opening(ZonedDateTime from) {
-        return new Span(from.toInstant(), from.toInstant().plus(lasts));
+    private Span openingAt(ZonedDateTime from) {
+        return new Span(from.toInstant(), from.toInstant().plus(length));
     }
 
-    private static List<Run> runs(ExecutionTime daily, Duration lasts) {
-        List<Run> runs = new ArrayList<>();
-        List<ZonedDateTime> openings = openingsOf(
-                daily,
+    private static List<MergedOpening> mergeDailyOpenings(ExecutionTime timeOfDaySchedule, Duration length) {
+        List<MergedOpening> dailyOpenings = new ArrayList<>();
+        List<ZonedDateTime> openings = listExecutions(
+                timeOfDaySchedule,
                 ANY_DAY.atStartOfDay(ZoneOffset.UTC).minusNanos(1),
                 ANY_DAY.plusDays(1).atStartOfDay(ZoneOffset.UTC));
         for (ZonedDateTime opening : openings) {
             LocalTime time = opening.toLocalTime();
-            int before = runs.size() - 1;
-            if (before >= 0 && Duration.between(runs.get(before).last(), time).compareTo(lasts) <= 0) {
-                runs.set(before, new Run(runs.get(before).first(), time));
+            int lastIndex = dailyOpenings.size() - 1;
+            if (lastIndex >= 0 && Duration.between(dailyOpenings.get(lastIndex).lastStart(), time).compareTo(length) <= 0) {
+                dailyOpenings.set(lastIndex, new MergedOpening(dailyOpenings.get(lastIndex).firstStart(), time));
             } else {
-                runs.add(new Run(time, time));
+                dailyOpenings.add(new MergedOpening(time, time));
             }
         }
-        return runs;
+        return dailyOpenings;
     }
 
-    private static List<ZonedDateTime> openingsOf(ExecutionTime times, ZonedDateTime before, ZonedDateTime end) {
+    private static List<ZonedDateTime> listExecutions(ExecutionTime schedule, ZonedDateTime after, ZonedDateTime end) {
         List<ZonedDateTime> openings = new ArrayList<>();
-        Optional<ZonedDateTime> next = times.nextExecution(before);
+        Optional<ZonedDateTime> next = schedule.nextExecution(after);
         while (next.isPresent() && next.get().isBefore(end)) {
             openings.add(next.get());
-            next = times.nextExecution(next.get());
+            next = schedule.nextExecution(next.get());
         }
         return openings;
     }

@@ -20,28 +20,28 @@ public final class OpenTimes {
 
     private static final int HORIZON_DAYS = 400;
     /** How far back to search for an opening that is still in progress. No opening lasts longer. */
-    private static final Duration BACK = Duration.ofDays(9);
+    private static final Duration LOOKBACK = Duration.ofDays(9);
 
     private final List<Window> windows;
     private final List<Span> freezes;
-    private volatile Known known;
+    private volatile CachedSpans cache;
 
     /** The open spans that overlap the period from {@code since} to {@code until}. */
-    private record Known(Instant since, Instant until, List<Span> open) {
+    private record CachedSpans(Instant since, Instant until, List<Span> openSpans) {
         boolean covers(Instant from, Instant to) {
             return !from.isBefore(since) && !to.isAfter(until);
         }
     }
 
-    OpenTimes(List<Window> windows, List<Freeze> freezes) {
+    OpenTimes(List<Window> windows, List<ChangeFreeze> freezes) {
         this.windows = List.copyOf(windows);
         this.freezes = freezes.stream()
-                .map(Freeze::span)
+                .map(ChangeFreeze::span)
                 .sorted(Comparator.comparing(Span::from))
                 .toList();
-        known = this.windows.isEmpty()
-                ? new Known(Instant.MIN, Instant.MAX, less(List.of(new Span(Instant.MIN, Instant.MAX))))
-                : new Known(Instant.MAX, Instant.MIN, List.of());
+        cache = this.windows.isEmpty()
+                ? new CachedSpans(Instant.MIN, Instant.MAX, subtractFreezes(List.of(new Span(Instant.MIN, Instant.MAX))))
+                : new CachedSpans(Instant.MAX, Instant.MIN, List.of());
     }
 
     /**
@@ -49,18 +49,18 @@ public final class OpenTimes {
      * cluster is closed now.
      */
     public Optional<Instant> closesAt(Instant now) {
-        return openFrom(now, Duration.ofDays(1)).filter(span -> span.holds(now)).map(Span::to);
+        return findCurrentOrNextSpan(now, Duration.ofDays(1)).filter(span -> span.contains(now)).map(Span::to);
     }
 
     /**
      * Returns the earliest instant, starting now, from which the cluster stays open for the given length. The result is
      * empty if there is none within the horizon.
      */
-    public Optional<Instant> opensFor(Duration length, Instant now) {
-        List<Span> spans = spans(now, Duration.ofDays(HORIZON_DAYS));
-        for (int place = firstAfter(now, spans); place < spans.size(); place++) {
-            Span span = spans.get(place);
-            Instant from = later(span.from(), now);
+    public Optional<Instant> findNextOpening(Duration length, Instant now) {
+        List<Span> spans = openSpans(now, Duration.ofDays(HORIZON_DAYS));
+        for (int index = indexOfFirstUnfinished(now, spans); index < spans.size(); index++) {
+            Span span = spans.get(index);
+            Instant from = laterOf(span.from(), now);
             if (span.to().equals(Instant.MAX) || !from.plus(length).isAfter(span.to())) {
                 return Optional.of(from);
             }
@@ -81,14 +81,14 @@ public final class OpenTimes {
         return windows.isEmpty() && freezes.isEmpty();
     }
 
-    private Optional<Span> openFrom(Instant now, Duration ahead) {
-        List<Span> spans = spans(now, ahead);
-        int first = firstAfter(now, spans);
-        return first < spans.size() ? Optional.of(spans.get(first)) : Optional.empty();
+    private Optional<Span> findCurrentOrNextSpan(Instant now, Duration horizon) {
+        List<Span> spans = openSpans(now, horizon);
+        int index = indexOfFirstUnfinished(now, spans);
+        return index < spans.size() ? Optional.of(spans.get(index)) : Optional.empty();
     }
 
     /** Returns the index of the first span that has not ended, by binary search. */
-    private static int firstAfter(Instant now, List<Span> spans) {
+    private static int indexOfFirstUnfinished(Instant now, List<Span> spans) {
         int low = 0;
         int high = spans.size();
         while (low < high) {
@@ -102,54 +102,54 @@ public final class OpenTimes {
         return low;
     }
 
-    private List<Span> spans(Instant now, Duration ahead) {
-        Known present = known;
-        if (present.covers(now, now.plus(ahead))) {
-            return present.open();
+    private List<Span> openSpans(Instant now, Duration horizon) {
+        CachedSpans cached = cache;
+        if (cached.covers(now, now.plus(horizon))) {
+            return cached.openSpans();
         }
-        Instant since = earlier(present.since(), now);
-        Instant until = later(present.until(), now.plus(Duration.ofDays(2 * HORIZON_DAYS)));
-        Known wider = new Known(since, until, less(united(since.minus(BACK), until)));
-        known = wider;
-        return wider.open();
+        Instant since = earlierOf(cached.since(), now);
+        Instant until = laterOf(cached.until(), now.plus(Duration.ofDays(2 * HORIZON_DAYS)));
+        CachedSpans extended = new CachedSpans(since, until, subtractFreezes(mergeWindowOpenings(since.minus(LOOKBACK), until)));
+        cache = extended;
+        return extended.openSpans();
     }
 
-    private List<Span> united(Instant since, Instant until) {
-        List<Span> all = new ArrayList<>();
-        windows.forEach(window -> all.addAll(window.openings(since, until)));
-        all.sort(Comparator.comparing(Span::from));
-        List<Span> united = new ArrayList<>();
-        for (Span span : all) {
-            int last = united.size() - 1;
-            if (last >= 0 && !span.from().isAfter(united.get(last).to())) {
-                Span before = united.remove(last);
-                Instant to = span.to().isAfter(before.to()) ? span.to() : before.to();
-                united.add(new Span(before.from(), to));
+    private List<Span> mergeWindowOpenings(Instant since, Instant until) {
+        List<Span> openings = new ArrayList<>();
+        windows.forEach(window -> openings.addAll(window.openingsBetween(since, until)));
+        openings.sort(Comparator.comparing(Span::from));
+        List<Span> merged = new ArrayList<>();
+        for (Span span : openings) {
+            int lastIndex = merged.size() - 1;
+            if (lastIndex >= 0 && !span.from().isAfter(merged.get(lastIndex).to())) {
+                Span previous = merged.remove(lastIndex);
+                Instant to = span.to().isAfter(previous.to()) ? span.to() : previous.to();
+                merged.add(new Span(previous.from(), to));
             } else {
-                united.add(span);
+                merged.add(span);
             }
         }
-        return united;
+        return merged;
     }
 
-    private List<Span> less(List<Span> open) {
-        List<Span> rest = open;
+    private List<Span> subtractFreezes(List<Span> openSpans) {
+        List<Span> remaining = openSpans;
         for (Span freeze : freezes) {
-            rest = rest.stream()
+            remaining = remaining.stream()
                     .flatMap(span -> java.util.stream.Stream.of(
-                            new Span(span.from(), earlier(span.to(), freeze.from())),
-                            new Span(later(span.from(), freeze.to()), span.to())))
+                            new Span(span.from(), earlierOf(span.to(), freeze.from())),
+                            new Span(laterOf(span.from(), freeze.to()), span.to())))
                     .filter(span -> !span.isEmpty())
                     .toList();
         }
-        return rest;
+        return remaining;
     }
 
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
+    private static Instant earlierOf(Instant first, Instant second) {
+        return first.isBefore(second) ? first : second;
     }
 
-    private static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
+    private static Instant laterOf(Instant first, Instant second) {
+        return first.isAfter(second) ? first : second;
     }
 }

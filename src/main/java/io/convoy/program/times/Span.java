@@ -6,7 +6,7 @@ import java.time.Instant;
 /** A period of time that includes {@code from} and excludes {@code to}. */
 public record Span(Instant from, Instant to) {
 
-    boolean holds(Instant instant) {
+    boolean contains(Instant instant) {
         return !instant.isBefore(from) && instant.isBefore(to);
     }
 

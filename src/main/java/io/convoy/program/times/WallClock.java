@@ -13,10 +13,10 @@ final class WallClock {
 
     private WallClock() {}
 
-    static Instant instant(LocalDateTime local, ZoneId zone) {
-        ZoneOffsetTransition change = zone.getRules().getTransition(local);
-        return change != null && change.isGap()
-                ? change.getInstant()
+    static Instant toInstant(LocalDateTime local, ZoneId zone) {
+        ZoneOffsetTransition transition = zone.getRules().getTransition(local);
+        return transition != null && transition.isGap()
+                ? transition.getInstant()
                 : local.atZone(zone).toInstant();
     }
 }

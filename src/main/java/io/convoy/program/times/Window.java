@@ -1,7 +1,7 @@
 package io.convoy.program.times;
 
 import io.convoy.program.selection.Selector;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,28 +45,28 @@ public record Window(
         List<String> spans,
         Optional<String> calendar) {
 
-    public static final ZoneId UNSAID = ZoneId.of("UTC");
+    public static final ZoneId DEFAULT_ZONE = ZoneId.of("UTC");
 
-    public static final Duration LONGEST = Duration.ofDays(8);
+    public static final Duration MAX_LENGTH = Duration.ofDays(8);
 
     /** Throws {@link IllegalArgumentException} unless exactly one of the three forms is used. */
     public Window {
         days = Set.copyOf(days);
-        timeZone = Optional.of(timeZone.orElse(UNSAID));
+        timeZone = Optional.of(timeZone.orElse(DEFAULT_ZONE));
         spans = List.copyOf(spans);
-        boolean byClock = from.isPresent() && to.isPresent();
-        boolean byCron = cron.isPresent() && lasts.isPresent();
-        long ways =
-                Stream.of(byClock, byCron, !spans.isEmpty()).filter(way -> way).count();
-        boolean strayClock = !byClock && (from.isPresent() || to.isPresent() || !days.isEmpty());
-        boolean strayCron = !byCron && (cron.isPresent() || lasts.isPresent());
-        if (ways != 1 || strayClock || strayCron) {
+        boolean hasDailyTimes = from.isPresent() && to.isPresent();
+        boolean hasCron = cron.isPresent() && lasts.isPresent();
+        long formCount =
+                Stream.of(hasDailyTimes, hasCron, !spans.isEmpty()).filter(isUsed -> isUsed).count();
+        boolean incompleteDailyTimes = !hasDailyTimes && (from.isPresent() || to.isPresent() || !days.isEmpty());
+        boolean incompleteCron = !hasCron && (cron.isPresent() || lasts.isPresent());
+        if (formCount != 1 || incompleteDailyTimes || incompleteCron) {
             throw new IllegalArgumentException(
                     "Window '" + name + "' needs either from and to (and days), or cron and lasts, or spans");
         }
-        spans.forEach(Window::localSpan);
-        cron.ifPresent(CronOpenings::check);
-        if (lasts.filter(length -> length.isNegative() || length.isZero() || length.compareTo(LONGEST) > 0)
+        spans.forEach(Window::parseLocalSpan);
+        cron.ifPresent(CronOpenings::validate);
+        if (lasts.filter(length -> length.isNegative() || length.isZero() || length.compareTo(MAX_LENGTH) > 0)
                 .isPresent()) {
             throw new IllegalArgumentException("Window '" + name + "' must last longer than zero and at most 8 days");
         }
@@ -74,56 +74,56 @@ public record Window(
 
     /** Returns false for a cron expression that never fires, such as one for 31 February. */
     public boolean everOpens() {
-        return cron.map(CronOpenings::everCome).orElse(true);
+        return cron.map(CronOpenings::hasAnyOccurrence).orElse(true);
     }
 
-    boolean isFor(Subject subject) {
-        return select.map(selector -> selector.admits(subject)).orElse(true);
+    boolean appliesTo(SchedulingSubject subject) {
+        return select.map(selector -> selector.matches(subject)).orElse(true);
     }
 
     ZoneId zone() {
-        return timeZone.orElse(UNSAID);
+        return timeZone.orElse(DEFAULT_ZONE);
     }
 
     /** Returns the openings that start between two instants. */
-    public List<Span> openings(Instant since, Instant until) {
+    public List<Span> openingsBetween(Instant since, Instant until) {
         if (!spans.isEmpty()) {
-            return bySpans(since, until);
+            return openingsFromSpans(since, until);
         }
-        return cron.map(text -> new CronOpenings(text, lasts.orElseThrow(), zone()).between(since, until))
-                .orElseGet(() -> byClock(since, until));
+        return cron.map(text -> new CronOpenings(text, lasts.orElseThrow(), zone()).openingsBetween(since, until))
+                .orElseGet(() -> dailyOpenings(since, until));
     }
 
-    private List<Span> bySpans(Instant since, Instant until) {
+    private List<Span> openingsFromSpans(Instant since, Instant until) {
         return spans.stream()
-                .map(text -> localSpan(text).in(zone()))
+                .map(text -> parseLocalSpan(text).atZone(zone()))
                 .filter(span -> !span.from().isBefore(since) && span.from().isBefore(until))
                 .toList();
     }
 
-    private static LocalSpan localSpan(String text) {
-        String[] ends = text.split("/", -1);
+    private static LocalSpan parseLocalSpan(String text) {
+        String[] parts = text.split("/", -1);
         try {
-            LocalSpan span = new LocalSpan(LocalDateTime.parse(ends[0]), LocalDateTime.parse(ends[ends.length - 1]));
-            if (ends.length == 2
+            LocalSpan span = new LocalSpan(LocalDateTime.parse(parts[0]), LocalDateTime.parse(parts[parts.length - 1]));
+            if (parts.length == 2
                     && span.from().isBefore(span.to())
-                    && !span.to().isAfter(span.from().plus(LONGEST))) {
+                    && !span.to().isAfter(span.from().plus(MAX_LENGTH))) {
                 return span;
             }
         } catch (DateTimeParseException e) {
-            throw unreadable(text, e);
+            throw invalidSpan(text, e);
         }
-        throw unreadable(text, null);
+        throw invalidSpan(text, null);
     }
 
-    private static IllegalArgumentException unreadable(String text, @Nullable Throwable cause) {
+    private static IllegalArgumentException invalidSpan(String text, @Nullable Throwable cause) {
         return new IllegalArgumentException(
                 "'" + text + "' is not a span: write 2026-12-01T22:00/2026-12-02T04:00, at most 8 days long", cause);
     }
 
     private record LocalSpan(LocalDateTime from, LocalDateTime to) {
-        Span in(ZoneId zone) {
-            return new Span(WallClock.instant(from, zone), WallClock.instant(to, zone));
+        Span atZone(ZoneId zone) {
+            return new Span(WallClock.toInstant(from, zone), WallClock.toInstant(to, zone));
         }
     }
 
@@ -142,24 +142,24 @@ public record Window(
                 Optional.of(name));
     }
 
-    private List<Span> byClock(Instant since, Instant until) {
+    private List<Span> dailyOpenings(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();
-        LocalDate last = LocalDate.ofInstant(until, zone());
-        for (LocalDate day = LocalDate.ofInstant(since, zone()); !day.isAfter(last); day = day.plusDays(1)) {
-            Span opening = opening(day);
-            boolean within = !opening.from().isBefore(since) && opening.from().isBefore(until);
-            if (within && !opening.isEmpty() && (days.isEmpty() || days.contains(day.getDayOfWeek()))) {
+        LocalDate lastDay = LocalDate.ofInstant(until, zone());
+        for (LocalDate day = LocalDate.ofInstant(since, zone()); !day.isAfter(lastDay); day = day.plusDays(1)) {
+            Span opening = openingOn(day);
+            boolean inRange = !opening.from().isBefore(since) && opening.from().isBefore(until);
+            if (inRange && !opening.isEmpty() && (days.isEmpty() || days.contains(day.getDayOfWeek()))) {
                 openings.add(opening);
             }
         }
         return openings;
     }
 
-    private Span opening(LocalDate day) {
+    private Span openingOn(LocalDate day) {
         LocalTime opens = from.orElseThrow();
         LocalTime closes = to.orElseThrow();
-        LocalDate closing = closes.isAfter(opens) ? day : day.plusDays(1);
+        LocalDate closingDay = closes.isAfter(opens) ? day : day.plusDays(1);
         return new Span(
-                WallClock.instant(day.atTime(opens), zone()), WallClock.instant(closing.atTime(closes), zone()));
+                WallClock.toInstant(day.atTime(opens), zone()), WallClock.toInstant(closingDay.atTime(closes), zone()));
     }
 }

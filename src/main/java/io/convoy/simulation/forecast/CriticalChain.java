@@ -1,8 +1,8 @@
 package io.convoy.simulation.forecast;
 
 import io.convoy.program.decide.WithholdReason;
-import io.convoy.program.model.Member;
-import io.convoy.simulation.run.Simulated;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.simulation.run.SimulationResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -21,102 +21,102 @@ import java.util.stream.Stream;
  */
 final class CriticalChain {
 
-    private final Simulated simulated;
-    private final Diary diary;
-    private final Set<Member> seen = new HashSet<>();
+    private final SimulationResult result;
+    private final DelayRecorder delayRecorder;
+    private final Set<ProgramMember> visited = new HashSet<>();
 
-    private CriticalChain(Simulated simulated, Diary diary) {
-        this.simulated = simulated;
-        this.diary = diary;
+    private CriticalChain(SimulationResult result, DelayRecorder delayRecorder) {
+        this.result = result;
+        this.delayRecorder = delayRecorder;
     }
 
     /** Returns the critical chain in chronological order. */
-    static List<ChainLink> of(Simulated simulated, Diary diary) {
-        return new CriticalChain(simulated, diary).walk();
+    static List<ChainLink> of(SimulationResult result, DelayRecorder delayRecorder) {
+        return new CriticalChain(result, delayRecorder).traceBack();
     }
 
-    private List<ChainLink> walk() {
+    private List<ChainLink> traceBack() {
         Deque<ChainLink> chain = new ArrayDeque<>();
-        Optional<Member> at = simulated.roster().members().stream()
-                .filter(member -> simulated.end(member).isPresent())
-                .max(Comparator.comparing(member -> simulated.end(member).orElseThrow()));
-        while (at.isPresent() && seen.add(at.get())) {
-            Member member = at.get();
-            Instant start = simulated.start(member).orElse(simulated.begin());
-            Optional<Cause> cause = cause(member, start);
+        Optional<ProgramMember> current = result.roster().members().stream()
+                .filter(member -> result.endOf(member).isPresent())
+                .max(Comparator.comparing(member -> result.endOf(member).orElseThrow()));
+        while (current.isPresent() && visited.add(current.get())) {
+            ProgramMember member = current.get();
+            Instant start = result.startOf(member).orElse(result.start());
+            Optional<DelayCause> cause = findCause(member, start);
             chain.addFirst(new ChainLink(
                     member.cluster(),
                     start,
-                    simulated.end(member).orElseThrow(),
-                    cause.map(Cause::words).orElseGet(() -> ownDelay(member))));
-            at = cause.map(Cause::member);
+                    result.endOf(member).orElseThrow(),
+                    cause.map(DelayCause::description).orElseGet(() -> describeLastDelay(member))));
+            current = cause.map(DelayCause::member);
         }
         return List.copyOf(chain);
     }
 
-    private record Cause(Member member, String words) {}
+    private record DelayCause(ProgramMember member, String description) {}
 
     /** Searches a cluster's delays, latest first, for one that ended because another cluster finished. */
-    private Optional<Cause> cause(Member member, Instant start) {
-        List<Diary.Delay> delays = diary.delays(member).stream()
+    private Optional<DelayCause> findCause(ProgramMember member, Instant start) {
+        List<DelayRecorder.Delay> delays = delayRecorder.delaysOf(member).stream()
                 .filter(delay -> delay.since().isBefore(start))
                 .toList();
-        Instant until = start;
-        for (int place = delays.size() - 1; place >= 0; place--) {
-            Diary.Delay delay = delays.get(place);
-            Optional<Member> culprit = culprit(member, delay.keeper(), until);
-            if (culprit.isPresent()) {
-                return culprit.map(other -> new Cause(other, words(delay.keeper(), other)));
+        Instant delayEnd = start;
+        for (int index = delays.size() - 1; index >= 0; index--) {
+            DelayRecorder.Delay delay = delays.get(index);
+            Optional<ProgramMember> blockingCluster = findBlockingCluster(member, delay.withholdReason(), delayEnd);
+            if (blockingCluster.isPresent()) {
+                return blockingCluster.map(other -> new DelayCause(other, describeCause(delay.withholdReason(), other)));
             }
-            until = delay.since();
+            delayEnd = delay.since();
         }
         return Optional.empty();
     }
 
-    private Optional<Member> culprit(Member waiting, WithholdReason keeper, Instant at) {
-        if (keeper instanceof WithholdReason.Closed) {
+    private Optional<ProgramMember> findBlockingCluster(ProgramMember waitingCluster, WithholdReason withholdReason, Instant at) {
+        if (withholdReason instanceof WithholdReason.Closed) {
             // A window opens by the clock, even if another cluster happens to end at the same instant.
             return Optional.empty();
         }
-        Stream<Member> candidates = keeper instanceof WithholdReason.AtLimit limit
-                ? simulated.roster().takers(limit.limit())
-                : simulated.roster().members().stream();
+        Stream<ProgramMember> candidates = withholdReason instanceof WithholdReason.AtLimit limit
+                ? result.roster().findMembersUnderLimit(limit.limit())
+                : result.roster().members().stream();
         return candidates
-                .filter(member -> !member.equals(waiting) && !seen.contains(member))
-                .filter(member -> simulated
-                        .end(member)
-                        .filter(end -> letsGo(member, end, at))
+                .filter(member -> !member.equals(waitingCluster) && !visited.contains(member))
+                .filter(member -> result
+                        .endOf(member)
+                        .filter(end -> releasesAt(member, end, at))
                         .isPresent())
                 .findFirst();
     }
 
-    private static boolean letsGo(Member member, Instant end, Instant at) {
-        Duration soak = member.wave().clusterSoaking();
-        Duration ofWave = member.wave().soak().orElse(Duration.ZERO);
-        return end.equals(at) || end.plus(soak).equals(at) || end.plus(ofWave).equals(at);
+    private static boolean releasesAt(ProgramMember member, Instant end, Instant at) {
+        Duration clusterSoak = member.wave().clusterSoakDuration();
+        Duration waveSoak = member.wave().soak().orElse(Duration.ZERO);
+        return end.equals(at) || end.plus(clusterSoak).equals(at) || end.plus(waveSoak).equals(at);
     }
 
-    private static String words(WithholdReason keeper, Member other) {
-        if (keeper instanceof WithholdReason.AtLimit limit) {
+    private static String describeCause(WithholdReason withholdReason, ProgramMember other) {
+        if (withholdReason instanceof WithholdReason.AtLimit limit) {
             return limit.limit() + ", of which " + other + " let go";
         }
-        if (keeper instanceof WithholdReason.WaveAfter wave) {
-            return "wave " + wave.first() + ", which ended with " + other;
+        if (withholdReason instanceof WithholdReason.WaveAfter wave) {
+            return "wave " + wave.precedingWave() + ", which ended with " + other;
         }
-        if (keeper instanceof WithholdReason.Soaking) {
+        if (withholdReason instanceof WithholdReason.Soaking) {
             return "the soak of " + other;
         }
-        if (keeper instanceof WithholdReason.Pilots pilots) {
+        if (withholdReason instanceof WithholdReason.Pilots pilots) {
             return "the pilots of wave " + pilots.wave().name() + ", the last of which was " + other;
         }
-        return keeper instanceof WithholdReason.After ? "its predecessor " + other : other + " (" + keeper.kind() + ")";
+        return withholdReason instanceof WithholdReason.After ? "its predecessor " + other : other + " (" + withholdReason.kind() + ")";
     }
 
-    private String ownDelay(Member member) {
-        return diary.delays(member).stream()
+    private String describeLastDelay(ProgramMember member) {
+        return delayRecorder.delaysOf(member).stream()
                 .reduce((first, last) -> last)
-                .map(Diary.Delay::keeper)
-                .map(WithholdReason::words)
+                .map(DelayRecorder.Delay::withholdReason)
+                .map(WithholdReason::description)
                 .map(Objects::toString)
                 .orElse("nothing");
     }

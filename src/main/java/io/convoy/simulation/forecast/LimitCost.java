@@ -20,56 +20,56 @@ public record LimitCost(String what, Duration sooner) {
 
     private static final int NO_LIMIT = 1_000_000;
 
-    private record Variant(String what, Program program) {}
+    private record RelaxedProgram(String ruleName, Program program) {}
 
     /**
      * Returns the cost of each rule, most expensive first.
      *
      * @param durationOf computes how long a program takes
      */
-    public static List<LimitCost> of(Program program, Function<Program, Duration> ends) {
-        Duration now = ends.apply(program);
-        return variants(program).parallelStream()
-                .map(variant -> new LimitCost(variant.what(), now.minus(ends.apply(variant.program()))))
+    public static List<LimitCost> estimateAll(Program program, Function<Program, Duration> durationOf) {
+        Duration baseline = durationOf.apply(program);
+        return listRelaxedPrograms(program).parallelStream()
+                .map(variant -> new LimitCost(variant.ruleName(), baseline.minus(durationOf.apply(variant.program()))))
                 .sorted(java.util.Comparator.comparing(LimitCost::sooner).reversed())
                 .toList();
     }
 
-    private static List<Variant> variants(Program program) {
-        List<Variant> variants = new ArrayList<>();
+    private static List<RelaxedProgram> listRelaxedPrograms(Program program) {
+        List<RelaxedProgram> variants = new ArrayList<>();
         Limits limits = program.limits();
         Limits unlimited = new Limits(Optional.of(NO_LIMIT), limits.onCall(), limits.rules());
-        variants.add(new Variant("limits.clusters", program.with(unlimited)));
-        Limits unwatched =
+        variants.add(new RelaxedProgram("limits.clusters", program.withLimits(unlimited)));
+        Limits withoutOnCall =
                 new Limits(limits.clusters().or(() -> Optional.of(NO_LIMIT)), Optional.empty(), limits.rules());
-        limits.onCall().ifPresent(people -> variants.add(new Variant("limits.onCall", program.with(unwatched))));
-        for (int place = 0; place < limits.rules().size(); place++) {
+        limits.onCall().ifPresent(onCall -> variants.add(new RelaxedProgram("limits.onCall", program.withLimits(withoutOnCall))));
+        for (int index = 0; index < limits.rules().size(); index++) {
             List<Limit> rules = new ArrayList<>(limits.rules());
-            Limit rule = rules.remove(place);
+            Limit rule = rules.remove(index);
             Optional<Integer> clusters = limits.clusters().or(() -> Optional.of(NO_LIMIT));
-            String what = "limits.rules." + place + " (by " + rule.by()
+            String ruleName = "limits.rules." + index + " (by " + rule.by()
                     + rule.only().map(only -> " " + only).orElse("") + ")";
-            variants.add(new Variant(what, program.with(new Limits(clusters, limits.onCall(), rules))));
+            variants.add(new RelaxedProgram(ruleName, program.withLimits(new Limits(clusters, limits.onCall(), rules))));
         }
         if (!program.windows().isEmpty()) {
-            variants.add(new Variant("windows", program.with(List.of(), program.freezes())));
+            variants.add(new RelaxedProgram("windows", program.withWindowsAndFreezes(List.of(), program.freezes())));
         }
         if (!program.freezes().isEmpty()) {
-            variants.add(new Variant("freezes", program.with(program.windows(), List.of())));
+            variants.add(new RelaxedProgram("freezes", program.withWindowsAndFreezes(program.windows(), List.of())));
         }
         if (!program.dependencies().isEmpty()) {
-            variants.add(new Variant("dependencies", program.withoutDependencies()));
+            variants.add(new RelaxedProgram("dependencies", program.withoutDependencies()));
         }
-        variants.add(new Variant("soak of waves and clusters", withWaves(program, LimitCost::unsoaked)));
-        variants.add(new Variant("order of waves", withWaves(program, LimitCost::unordered)));
+        variants.add(new RelaxedProgram("soak of waves and clusters", withWaves(program, LimitCost::withoutSoak)));
+        variants.add(new RelaxedProgram("order of waves", withWaves(program, LimitCost::withoutOrdering)));
         return variants;
     }
 
-    private static Program withWaves(Program program, Function<Wave, Wave> change) {
-        return program.withWaves(program.waves().stream().map(change).toList());
+    private static Program withWaves(Program program, Function<Wave, Wave> transform) {
+        return program.withWaves(program.waves().stream().map(transform).toList());
     }
 
-    private static Wave unsoaked(Wave wave) {
+    private static Wave withoutSoak(Wave wave) {
         return new Wave(
                 wave.name(),
                 wave.clusters(),
@@ -83,7 +83,7 @@ public record LimitCost(String what, Duration sooner) {
                 wave.failures());
     }
 
-    private static Wave unordered(Wave wave) {
+    private static Wave withoutOrdering(Wave wave) {
         return new Wave(
                 wave.name(),
                 wave.clusters(),

@@ -11,18 +11,18 @@ import java.util.List;
  * @param p90 the 90th percentile of the factor
  * @param atomicStepP90 the 90th percentile of the ratio for a single uninterruptible step; at least 1
  */
-public record DurationCalibration(double median, double p90, double longest) {
+public record DurationCalibration(double median, double p90, double atomicStepP90) {
 
     /** The ratio that is assumed until enough steps have been observed. */
-    private static final double TWICE = 2;
+    private static final double DEFAULT_ATOMIC_STEP_P90 = 2;
 
     /** Fewer samples do not give a meaningful 90th percentile. */
-    private static final int ENOUGH = 20;
+    private static final int MIN_SAMPLES_FOR_P90 = 20;
 
-    public static final DurationCalibration AS_EXPECTED = new DurationCalibration(1, 1, TWICE);
+    public static final DurationCalibration AS_EXPECTED = new DurationCalibration(1, 1, DEFAULT_ATOMIC_STEP_P90);
 
     public DurationCalibration {
-        if (!(median > 0) || !(p90 >= median) || !(longest >= 1)) {
+        if (!(median > 0) || !(p90 >= median) || !(atomicStepP90 >= 1)) {
             throw new IllegalArgumentException(
                     "The median must be positive, the P90 at least the median, and the atomic step P90 at least 1");
         }
@@ -34,7 +34,7 @@ public record DurationCalibration(double median, double p90, double longest) {
      * @param ratios each step's actual duration divided by its expected duration
      * @param atomicRatios the ratios of the uninterruptible steps among them
      */
-    public static DurationCalibration learned(List<Double> ratios, List<Double> atomic) {
+    public static DurationCalibration fromObservedRatios(List<Double> ratios, List<Double> atomicRatios) {
         List<Double> logs =
                 ratios.stream().filter(ratio -> ratio > 0).map(Math::log).toList();
         if (logs.isEmpty()) {
@@ -43,20 +43,20 @@ public record DurationCalibration(double median, double p90, double longest) {
         double mean = logs.stream().mapToDouble(Double::doubleValue).average().orElse(0);
         double variance =
                 logs.stream().mapToDouble(log -> (log - mean) * (log - mean)).sum() / Math.max(1, logs.size() - 1);
-        double uncertain = Math.sqrt(variance / logs.size());
-        return new DurationCalibration(Math.exp(mean), Math.exp(mean + Odds.NINE_OF_TEN * uncertain), slowest(atomic));
+        double standardError = Math.sqrt(variance / logs.size());
+        return new DurationCalibration(Math.exp(mean), Math.exp(mean + RandomnessModel.Z_SCORE_P90 * standardError), p90Ratio(atomicRatios));
     }
 
-    private static double slowest(List<Double> ratios) {
-        if (ratios.size() < ENOUGH) {
-            return TWICE;
+    private static double p90Ratio(List<Double> ratios) {
+        if (ratios.size() < MIN_SAMPLES_FOR_P90) {
+            return DEFAULT_ATOMIC_STEP_P90;
         }
         int rank = (9 * ratios.size() + 9) / 10;
-        return Math.max(1, ratios.stream().sorted().skip(rank - 1).findFirst().orElse(TWICE));
+        return Math.max(1, ratios.stream().sorted().skip(rank - 1).findFirst().orElse(DEFAULT_ATOMIC_STEP_P90));
     }
 
     /** Returns the window time that an uninterruptible step with the given expected duration requires. */
-    public Duration longest(Duration expected) {
-        return Duration.ofMillis(Math.round(expected.toMillis() * longest));
+    public Duration p90Duration(Duration expected) {
+        return Duration.ofMillis(Math.round(expected.toMillis() * atomicStepP90));
     }
 }

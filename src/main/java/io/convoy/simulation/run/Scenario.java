@@ -3,11 +3,11 @@ package io.convoy.simulation.run;
 import io.convoy.program.decide.ClusterProgress;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.decide.Situation;
-import io.convoy.program.decide.WaveStanding;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,19 +25,19 @@ import java.util.stream.Collectors;
  * @param initialSituation the program's state at the start; a migrating cluster's position is in its schedule
  */
 public record Scenario(
-        Roster roster, List<StepSchedule> courses, Situation begin, List<Intervention> interventions, Odds odds) {
+        ProgramRoster roster, List<StepSchedule> schedules, ProgramSituation initialSituation, List<Intervention> interventions, RandomnessModel randomness) {
 
     public Scenario {
-        courses = List.copyOf(courses);
+        schedules = List.copyOf(schedules);
         interventions = List.copyOf(interventions);
-        if (courses.size() != roster.size() || begin.standings().size() != roster.size()) {
+        if (schedules.size() != roster.size() || initialSituation.clusterProgress().size() != roster.size()) {
             throw new IllegalArgumentException("Each cluster needs exactly one schedule and one progress entry");
         }
     }
 
     /** Creates a scenario in which nothing has started yet, every plan is approved and every wave is started. */
-    public static Scenario whole(Roster roster, Instant from, Odds odds) {
-        return new Scenario(roster, usualCourses(roster), fresh(roster, from), List.of(), odds);
+    public static Scenario fromStart(ProgramRoster roster, Instant start, RandomnessModel randomness) {
+        return new Scenario(roster, defaultSchedules(roster), initialSituation(roster, start), List.of(), randomness);
     }
 
     /**
@@ -46,32 +46,32 @@ public record Scenario(
      *
      * @param schedules the steps of each cluster, in roster order, with the position of each migrating cluster
      */
-    public static Scenario running(Roster roster, Situation now, List<StepSchedule> courses, Odds odds) {
-        List<ClusterProgress> ready = now.standings().stream()
-                .map(standing ->
-                        standing.phase() == Phase.NOT_STARTED ? ClusterProgress.waiting(Optional.empty()) : standing)
+    public static Scenario fromSituation(ProgramRoster roster, ProgramSituation situation, List<StepSchedule> schedules, RandomnessModel randomness) {
+        List<ClusterProgress> progressList = situation.clusterProgress().stream()
+                .map(progress ->
+                        progress.phase() == Phase.NOT_STARTED ? ClusterProgress.notStarted(Optional.empty()) : progress)
                 .toList();
-        List<Hold> holds = now.holds().stream()
-                .map(hold -> hold.until().isPresent() ? hold : ending(hold, now.now()))
+        List<Hold> holds = situation.holds().stream()
+                .map(hold -> hold.until().isPresent() ? hold : withOneDayExpiry(hold, situation.now()))
                 .toList();
-        Map<String, WaveStanding> waves = new HashMap<>();
-        roster.program().waves().forEach(wave -> waves.put(wave.name(), going(now.wave(wave.name()))));
-        return new Scenario(roster, courses, new Situation(ready, waves, holds, now.now()), List.of(), odds);
+        Map<String, WaveControlState> waves = new HashMap<>();
+        roster.program().waves().forEach(wave -> waves.put(wave.name(), asStarted(situation.waveStatusOf(wave.name()))));
+        return new Scenario(roster, schedules, new ProgramSituation(progressList, waves, holds, situation.now()), List.of(), randomness);
     }
 
-    private static Hold ending(Hold hold, Instant now) {
+    private static Hold withOneDayExpiry(Hold hold, Instant now) {
         return new Hold(
                 hold.scope(), hold.reason(), Optional.of(now.plus(Duration.ofDays(1))), hold.setBy(), hold.setAt());
     }
 
-    private static WaveStanding going(WaveStanding wave) {
-        return wave.state() == WaveState.ABORTED ? wave : new WaveStanding(WaveState.STARTED, wave.failuresBorne());
+    private static WaveControlState asStarted(WaveControlState wave) {
+        return wave.state() == WaveState.ABORTED ? wave : new WaveControlState(WaveState.STARTED, wave.acknowledgedFailures());
     }
 
-    public static List<StepSchedule> usualCourses(Roster roster) {
+    public static List<StepSchedule> defaultSchedules(ProgramRoster roster) {
         return roster.members().stream()
                 .map(member ->
-                        StepSchedule.usual(member.subject(), roster.program().paceOrUsual()))
+                        StepSchedule.defaultFor(member.subject(), roster.program().durationModelOrDefault()))
                 .toList();
     }
 
@@ -81,40 +81,40 @@ public record Scenario(
      *
      * @param newRoster must be built from the same inventory
      */
-    public Scenario in(Roster other) {
-        List<StepSchedule> otherCourses = new ArrayList<>();
-        List<ClusterProgress> standings = new ArrayList<>();
-        for (Member member : other.members()) {
-            Optional<Member> before = roster.find(member.cluster());
-            standings.add(before.map(begin::of).orElseGet(() -> waiting(member)));
-            otherCourses.add(before.map(known -> courses.get(known.place()))
+    public Scenario withRoster(ProgramRoster newRoster) {
+        List<StepSchedule> newSchedules = new ArrayList<>();
+        List<ClusterProgress> progressList = new ArrayList<>();
+        for (ProgramMember member : newRoster.members()) {
+            Optional<ProgramMember> previous = roster.findMember(member.cluster());
+            progressList.add(previous.map(initialSituation::progressOf).orElseGet(() -> readyToStart(member)));
+            newSchedules.add(previous.map(previousMember -> schedules.get(previousMember.place()))
                     .orElseGet(() ->
-                            StepSchedule.usual(member.subject(), other.program().paceOrUsual())));
+                            StepSchedule.defaultFor(member.subject(), newRoster.program().durationModelOrDefault())));
         }
-        Map<String, WaveStanding> waves = started(other.program());
-        begin.waves().forEach(waves::replace);
-        Situation situation = new Situation(standings, waves, begin.holds(), begin.now());
-        return new Scenario(other, otherCourses, situation, interventions, odds);
+        Map<String, WaveControlState> waves = allWavesStarted(newRoster.program());
+        initialSituation.waves().forEach(waves::replace);
+        ProgramSituation situation = new ProgramSituation(progressList, waves, initialSituation.holds(), initialSituation.now());
+        return new Scenario(newRoster, newSchedules, situation, interventions, randomness);
     }
 
-    public Scenario with(List<Intervention> others) {
-        return new Scenario(roster, courses, begin, others, odds);
+    public Scenario withInterventions(List<Intervention> replacement) {
+        return new Scenario(roster, schedules, initialSituation, replacement, randomness);
     }
 
-    public Scenario with(Odds others) {
-        return new Scenario(roster, courses, begin, interventions, others);
+    public Scenario withRandomness(RandomnessModel replacement) {
+        return new Scenario(roster, schedules, initialSituation, interventions, replacement);
     }
 
-    private static Situation fresh(Roster roster, Instant from) {
-        return new Situation(
-                roster.members().stream().map(Scenario::waiting).toList(), started(roster.program()), List.of(), from);
+    private static ProgramSituation initialSituation(ProgramRoster roster, Instant start) {
+        return new ProgramSituation(
+                roster.members().stream().map(Scenario::readyToStart).toList(), allWavesStarted(roster.program()), List.of(), start);
     }
 
-    private static ClusterProgress waiting(Member member) {
-        return ClusterProgress.waiting(Optional.empty());
+    private static ClusterProgress readyToStart(ProgramMember member) {
+        return ClusterProgress.notStarted(Optional.empty());
     }
 
-    private static Map<String, WaveStanding> started(Program program) {
-        return program.waves().stream().collect(Collectors.toMap(wave -> wave.name(), wave -> WaveStanding.STARTED));
+    private static Map<String, WaveControlState> allWavesStarted(Program program) {
+        return program.waves().stream().collect(Collectors.toMap(wave -> wave.name(), wave -> WaveControlState.STARTED));
     }
 }

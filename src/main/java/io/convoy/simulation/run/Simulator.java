@@ -1,18 +1,18 @@
 package io.convoy.simulation.run;
 
 import io.convoy.base.Actor;
-import io.convoy.program.decide.Admission;
+import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.ClusterProgress;
-import io.convoy.program.decide.Decision;
+import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.decide.Situation;
-import io.convoy.program.decide.Thresholds;
-import io.convoy.program.decide.WaveStanding;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.FailureThresholds;
+import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.decide.WithholdReason;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,234 +38,234 @@ import java.util.Optional;
 public final class Simulator {
 
     /** The simulation stops if no event occurs for this long. */
-    private static final long PATIENCE_SECONDS = Duration.ofDays(400).toSeconds();
+    private static final long MAX_IDLE_SECONDS = Duration.ofDays(400).toSeconds();
 
-    private static final int MOST_RUNS = 3;
+    private static final int MAX_RUNS_PER_CLUSTER = 3;
 
     private final Scenario scenario;
-    private final Roster roster;
-    private final Chance chance;
-    private final Chronicle chronicle;
-    private final Agenda agenda;
-    private final Stage stage;
-    private final Driver driver;
+    private final ProgramRoster roster;
+    private final SimulationRandom simulationRandom;
+    private final SimulationListener listener;
+    private final EventQueue eventQueue;
+    private final SimulationState simulationState;
+    private final SimulatedRunDriver driver;
     /** The active runs by their cluster's roster index, in the order in which they started. */
-    private final Map<Integer, Journey> journeys = new LinkedHashMap<>();
+    private final Map<Integer, SimulatedRun> activeRuns = new LinkedHashMap<>();
 
-    private final int[] runs;
+    private final int[] runCounts;
     private final Instant[] starts;
-    private long look = Agenda.NEVER;
-    private long lastAct;
-    private int pauses;
+    private long nextAdmissionSecond = EventQueue.NEVER;
+    private long lastEventSecond;
+    private int pauseCount;
 
-    private Simulator(Scenario scenario, long seed, Chronicle chronicle) {
+    private Simulator(Scenario scenario, long seed, SimulationListener listener) {
         this.scenario = scenario;
-        this.chronicle = chronicle;
+        this.listener = listener;
         roster = scenario.roster();
-        chance = new Chance(seed, scenario.odds());
-        agenda = new Agenda(scenario.begin().now());
-        lastAct = agenda.second();
-        stage = new Stage(scenario.begin());
-        driver = new Driver(roster, agenda, stage, chance, chronicle);
-        runs = new int[roster.size()];
+        simulationRandom = new SimulationRandom(seed, scenario.randomness());
+        eventQueue = new EventQueue(scenario.initialSituation().now());
+        lastEventSecond = eventQueue.currentSecond();
+        simulationState = new SimulationState(scenario.initialSituation());
+        driver = new SimulatedRunDriver(roster, eventQueue, simulationState, simulationRandom, listener);
+        runCounts = new int[roster.size()];
         starts = new Instant[roster.size()];
         Arrays.fill(starts, Instant.MAX);
     }
 
     /** Simulates a scenario without a listener, recording only start and end times. */
-    public static Simulated run(Scenario scenario, long seed) {
-        return run(scenario, seed, Chronicle.SILENT);
+    public static SimulationResult simulate(Scenario scenario, long seed) {
+        return simulate(scenario, seed, SimulationListener.NO_OP);
     }
 
-    public static Simulated run(Scenario scenario, long seed, Chronicle chronicle) {
-        return new Simulator(scenario, seed, chronicle).run();
+    public static SimulationResult simulate(Scenario scenario, long seed, SimulationListener listener) {
+        return new Simulator(scenario, seed, listener).runEventLoop();
     }
 
-    private Simulated run() {
-        begin();
-        long next = agenda.second();
-        while (next < Agenda.NEVER && next - lastAct <= PATIENCE_SECONDS) {
-            if (next == look) {
-                look = Agenda.NEVER;
-                stage.touch();
+    private SimulationResult runEventLoop() {
+        initialize();
+        long nextSecond = eventQueue.currentSecond();
+        while (nextSecond < EventQueue.NEVER && nextSecond - lastEventSecond <= MAX_IDLE_SECONDS) {
+            if (nextSecond == nextAdmissionSecond) {
+                nextAdmissionSecond = EventQueue.NEVER;
+                simulationState.markChanged();
             }
-            lastAct = agenda.next() <= next ? next : lastAct;
-            agenda.goTo(next);
-            settle();
-            next = Math.min(agenda.next(), look);
+            lastEventSecond = eventQueue.nextEventSecond() <= nextSecond ? nextSecond : lastEventSecond;
+            eventQueue.advanceTo(nextSecond);
+            processChanges();
+            nextSecond = Math.min(eventQueue.nextEventSecond(), nextAdmissionSecond);
         }
-        return result();
+        return buildResult();
     }
 
-    private void begin() {
-        chronicle.program(agenda.now());
-        Situation begin = scenario.begin();
-        begin.holds().forEach(chronicle::held);
-        roster.members().forEach(this::takeUp);
-        begin.waves().forEach((wave, standing) -> tell(wave, standing.state(), "", Driver.PERSON));
-        scenario.interventions().forEach(act -> agenda.at(Agenda.secondOf(act.at()), () -> intervene(act)));
+    private void initialize() {
+        listener.onProgramLoaded(eventQueue.now());
+        ProgramSituation initialSituation = scenario.initialSituation();
+        initialSituation.holds().forEach(listener::onHoldSet);
+        roster.members().forEach(this::initializeCluster);
+        initialSituation.waves().forEach((wave, waveStatus) -> notifyWaveState(wave, waveStatus.state(), "", SimulatedRunDriver.SIMULATED_OPERATOR));
+        scenario.interventions().forEach(intervention -> eventQueue.scheduleAt(EventQueue.ceilToEpochSecond(intervention.at()), () -> applyIntervention(intervention)));
     }
 
-    private void takeUp(Member member) {
-        ClusterProgress standing = stage.of(member);
-        if (standing.phase() == Phase.NOT_STARTED) {
-            chronicle.cluster(agenda.now(), member, "plan.approved");
+    private void initializeCluster(ProgramMember member) {
+        ClusterProgress progress = simulationState.progressOf(member);
+        if (progress.phase() == Phase.NOT_STARTED) {
+            listener.onClusterAction(eventQueue.now(), member, "plan.approved");
         }
-        if (standing.phase() == Phase.MOVING) {
-            starts[member.place()] = standing.since();
-            driver.takeUp(journey(member));
+        if (progress.phase() == Phase.MOVING) {
+            starts[member.place()] = progress.since();
+            driver.adoptRunInProgress(createRun(member));
         }
     }
 
-    private Journey journey(Member member) {
-        int number = runs[member.place()]++;
-        StepSchedule course = scenario.courses().get(member.place());
-        boolean again = stage.of(member).phase() != Phase.MOVING;
-        Journey journey = new Journey(
+    private SimulatedRun createRun(ProgramMember member) {
+        int previousRuns = runCounts[member.place()]++;
+        StepSchedule schedule = scenario.schedules().get(member.place());
+        boolean isNewRun = simulationState.progressOf(member).phase() != Phase.MOVING;
+        SimulatedRun run = new SimulatedRun(
                 member,
-                again ? StepSchedule.of(course.legs()) : course,
-                again ? number + 1 : number,
-                chance.identity(member.place(), number));
-        journeys.put(member.place(), journey);
-        return journey;
+                isNewRun ? StepSchedule.of(schedule.steps()) : schedule,
+                isNewRun ? previousRuns + 1 : previousRuns,
+                simulationRandom.drawRunId(member.place(), previousRuns));
+        activeRuns.put(member.place(), run);
+        return run;
     }
 
-    private void settle() {
-        while (stage.isChanged()) {
-            if (stage.takeFailed()) {
-                pauseWhatFails();
+    private void processChanges() {
+        while (simulationState.isChanged()) {
+            if (simulationState.getAndClearFailed()) {
+                pauseFailingWaves();
             }
-            afterEnds();
-            if (stage.takeChanged()) {
-                driver.askAgain();
-                decide();
-            }
-        }
-        chronicle.settled(stage.at(agenda.now()));
-    }
-
-    private void decide() {
-        List<Decision> decisions = Admission.decide(roster, stage.at(agenda.now()));
-        chronicle.decided(agenda.now(), decisions);
-        look = Agenda.NEVER;
-        for (Decision decision : decisions) {
-            if (decision instanceof Decision.Withheld withheld) {
-                release(withheld.keeper()).ifPresent(at -> look = Math.min(look, Agenda.secondOf(at)));
+            handleEndedRuns();
+            if (simulationState.getAndClearChanged()) {
+                driver.retryWithheldRuns();
+                runAdmission();
             }
         }
-        for (Decision decision : decisions) {
-            if (decision instanceof Decision.Start) {
-                start(decision.member());
+        listener.onInstantSettled(simulationState.situationAt(eventQueue.now()));
+    }
+
+    private void runAdmission() {
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, simulationState.situationAt(eventQueue.now()));
+        listener.onAdmissionDecided(eventQueue.now(), decisions);
+        nextAdmissionSecond = EventQueue.NEVER;
+        for (AdmissionDecision decision : decisions) {
+            if (decision instanceof AdmissionDecision.Withheld withheld) {
+                futureReleaseTime(withheld.reason()).ifPresent(releaseTime -> nextAdmissionSecond = Math.min(nextAdmissionSecond, EventQueue.ceilToEpochSecond(releaseTime)));
+            }
+        }
+        for (AdmissionDecision decision : decisions) {
+            if (decision instanceof AdmissionDecision.Start) {
+                startRun(decision.member());
             }
         }
     }
 
-    private Optional<Instant> release(WithholdReason keeper) {
-        return keeper.release().filter(agenda.now()::isBefore);
+    private Optional<Instant> futureReleaseTime(WithholdReason withholdReason) {
+        return withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
     }
 
-    private void start(Member member) {
-        Journey journey = journey(member);
-        starts[member.place()] = starts[member.place()].equals(Instant.MAX) ? agenda.now() : starts[member.place()];
-        stage.start(member, agenda.now());
-        chronicle.run(agenda.now(), journey, "run.created", Actor.CONVOY);
-        chronicle.run(agenda.now(), journey, "run.admitted", Actor.CONVOY);
-        driver.goOn(journey);
+    private void startRun(ProgramMember member) {
+        SimulatedRun run = createRun(member);
+        starts[member.place()] = starts[member.place()].equals(Instant.MAX) ? eventQueue.now() : starts[member.place()];
+        simulationState.markStarted(member, eventQueue.now());
+        listener.onRunAction(eventQueue.now(), run, "run.created", Actor.CONVOY);
+        listener.onRunAction(eventQueue.now(), run, "run.admitted", Actor.CONVOY);
+        driver.advance(run);
     }
 
     /**
      * Removes the runs that have ended. A rolled-back cluster is retried later, or skipped once it has had the maximum
      * number of runs.
      */
-    private void afterEnds() {
-        for (Member member : stage.takeEnded()) {
-            journeys.remove(member.place());
-            if (stage.of(member).phase() == Phase.ROLLED_BACK) {
-                boolean again = runs[member.place()] < MOST_RUNS;
-                agenda.in(
-                        chance.secondTry(member.place(), runs[member.place()]),
-                        again ? () -> tryAgain(member) : () -> skip(member));
+    private void handleEndedRuns() {
+        for (ProgramMember member : simulationState.drainEnded()) {
+            activeRuns.remove(member.place());
+            if (simulationState.progressOf(member).phase() == Phase.ROLLED_BACK) {
+                boolean mayRetry = runCounts[member.place()] < MAX_RUNS_PER_CLUSTER;
+                eventQueue.scheduleAfter(
+                        simulationRandom.drawRetryDelaySeconds(member.place(), runCounts[member.place()]),
+                        mayRetry ? () -> retryCluster(member) : () -> skipCluster(member));
             }
         }
     }
 
-    private void tryAgain(Member member) {
-        chronicle.cluster(agenda.now(), member, "plan.approved");
-        chronicle.cluster(agenda.now(), member, "cluster.retried");
-        stage.put(member, ClusterProgress.waiting(Optional.empty()));
+    private void retryCluster(ProgramMember member) {
+        listener.onClusterAction(eventQueue.now(), member, "plan.approved");
+        listener.onClusterAction(eventQueue.now(), member, "cluster.retried");
+        simulationState.setProgress(member, ClusterProgress.notStarted(Optional.empty()));
     }
 
-    private void skip(Member member) {
-        chronicle.cluster(agenda.now(), member, "cluster.skipped");
-        stage.put(member, ClusterProgress.of(Phase.SKIPPED, agenda.now()));
+    private void skipCluster(ProgramMember member) {
+        listener.onClusterAction(eventQueue.now(), member, "cluster.skipped");
+        simulationState.setProgress(member, ClusterProgress.of(Phase.SKIPPED, eventQueue.now()));
     }
 
-    private void pauseWhatFails() {
-        List<Thresholds.Breach> breaches = Thresholds.breached(roster, stage.at(agenda.now()));
+    private void pauseFailingWaves() {
+        List<FailureThresholds.Breach> breaches = FailureThresholds.findBreaches(roster, simulationState.situationAt(eventQueue.now()));
         if (breaches.isEmpty()) {
             return;
         }
-        breaches.forEach(breach -> pause(breach.wave(), breach.reason(), Actor.CONVOY));
+        breaches.forEach(breach -> pauseWave(breach.wave(), breach.reason(), Actor.CONVOY));
         // One operator resumes all of these waves at the same time.
-        agenda.in(chance.reaction(-1, pauses++), () -> breaches.forEach(breach -> resume(breach.wave())));
+        eventQueue.scheduleAfter(simulationRandom.drawReactionSeconds(-1, pauseCount++), () -> breaches.forEach(breach -> resumeWave(breach.wave())));
     }
 
-    private void pause(Wave wave, String reason, Actor by) {
-        int borne = stage.at(agenda.now()).wave(wave.name()).failuresBorne();
-        tell(wave.name(), WaveState.PAUSED, reason, by);
-        stage.put(wave.name(), new WaveStanding(WaveState.PAUSED, borne));
-        of(wave).forEach(driver::pause);
+    private void pauseWave(Wave wave, String reason, Actor actor) {
+        int acknowledgedFailures = simulationState.situationAt(eventQueue.now()).waveStatusOf(wave.name()).acknowledgedFailures();
+        notifyWaveState(wave.name(), WaveState.PAUSED, reason, actor);
+        simulationState.setWaveStatus(wave.name(), new WaveControlState(WaveState.PAUSED, acknowledgedFailures));
+        runsInWave(wave).forEach(driver::pauseRun);
     }
 
-    private void resume(Wave wave) {
-        int failures = Thresholds.failed(roster, stage.at(agenda.now()), wave);
-        tell(wave.name(), WaveState.STARTED, "", Driver.PERSON);
-        stage.put(wave.name(), new WaveStanding(WaveState.STARTED, failures));
-        of(wave).forEach(driver::resume);
+    private void resumeWave(Wave wave) {
+        int failures = FailureThresholds.countFailedClusters(roster, simulationState.situationAt(eventQueue.now()), wave);
+        notifyWaveState(wave.name(), WaveState.STARTED, "", SimulatedRunDriver.SIMULATED_OPERATOR);
+        simulationState.setWaveStatus(wave.name(), new WaveControlState(WaveState.STARTED, failures));
+        runsInWave(wave).forEach(driver::resumeRun);
     }
 
-    private List<Journey> of(Wave wave) {
-        List<Journey> ofWave = new ArrayList<>(journeys.values());
-        ofWave.removeIf(journey -> !journey.member.wave().name().equals(wave.name()));
-        return ofWave;
+    private List<SimulatedRun> runsInWave(Wave wave) {
+        List<SimulatedRun> waveRuns = new ArrayList<>(activeRuns.values());
+        waveRuns.removeIf(run -> !run.member.wave().name().equals(wave.name()));
+        return waveRuns;
     }
 
-    private void tell(String wave, WaveState state, String reason, Actor by) {
+    private void notifyWaveState(String wave, WaveState state, String reason, Actor actor) {
         if (state != WaveState.PLANNED) {
-            chronicle.wave(agenda.now(), wave, state, reason, by);
+            listener.onWaveStateChanged(eventQueue.now(), wave, state, reason, actor);
         }
     }
 
-    private void intervene(Intervention act) {
-        if (act instanceof Intervention.SetHold set) {
-            hold(set.hold());
-        } else if (act instanceof Intervention.RemoveHold remove) {
-            chronicle.released(agenda.now(), remove.scope());
-            stage.remove(remove.scope());
-        } else if (act instanceof Intervention.PauseWave pause) {
-            roster.program().wave(pause.wave()).ifPresent(wave -> pause(wave, "", Driver.PERSON));
-        } else if (act instanceof Intervention.ResumeWave resume) {
-            roster.program().wave(resume.wave()).ifPresent(this::resume);
+    private void applyIntervention(Intervention intervention) {
+        if (intervention instanceof Intervention.SetHold set) {
+            setHold(set.hold());
+        } else if (intervention instanceof Intervention.RemoveHold remove) {
+            listener.onHoldRemoved(eventQueue.now(), remove.scope());
+            simulationState.removeHold(remove.scope());
+        } else if (intervention instanceof Intervention.PauseWave pause) {
+            roster.program().findWave(pause.wave()).ifPresent(wave -> pauseWave(wave, "", SimulatedRunDriver.SIMULATED_OPERATOR));
+        } else if (intervention instanceof Intervention.ResumeWave resume) {
+            roster.program().findWave(resume.wave()).ifPresent(this::resumeWave);
         }
     }
 
-    private void hold(Hold hold) {
-        chronicle.held(hold);
-        stage.add(hold);
-        stage.touch();
+    private void setHold(Hold hold) {
+        listener.onHoldSet(hold);
+        simulationState.addHold(hold);
+        simulationState.markChanged();
     }
 
-    private Simulated result() {
+    private SimulationResult buildResult() {
         List<Instant> ends = new ArrayList<>();
-        List<Member> left = new ArrayList<>();
-        for (Member member : roster.members()) {
-            ClusterProgress standing = stage.of(member);
-            boolean ended = standing.phase() != Phase.NOT_STARTED && standing.phase() != Phase.MOVING;
-            ends.add(ended ? standing.since() : Instant.MAX);
+        List<ProgramMember> unfinished = new ArrayList<>();
+        for (ProgramMember member : roster.members()) {
+            ClusterProgress progress = simulationState.progressOf(member);
+            boolean ended = progress.phase() != Phase.NOT_STARTED && progress.phase() != Phase.MOVING;
+            ends.add(ended ? progress.since() : Instant.MAX);
             if (!ended) {
-                left.add(member);
+                unfinished.add(member);
             }
         }
-        return new Simulated(roster, scenario.begin().now(), List.of(starts), ends, left);
+        return new SimulationResult(roster, scenario.initialSituation().now(), List.of(starts), ends, unfinished);
     }
 }

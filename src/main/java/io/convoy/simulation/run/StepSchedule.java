@@ -2,7 +2,7 @@ package io.convoy.simulation.run;
 
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.DurationModel;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,70 +12,70 @@ import java.util.List;
  * @param currentIndex the index of the current step; 0 if nothing has started
  * @param elapsed the time since the current step started
  */
-public record StepSchedule(List<Leg> legs, int at, Duration elapsed) {
+public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration elapsed) {
 
-    private static final double USUAL = 1.6;
-    private static final double CERTAIN = 1.2;
+    private static final double DEFAULT_P90_FACTOR = 1.6;
+    private static final double LOW_P90_FACTOR = 1.2;
     /** Uninterruptible steps are kept short, so that they fit into a window. */
-    private static final Duration ATOMIC = Duration.ofHours(1);
+    private static final Duration MAX_ATOMIC_STEP_DURATION = Duration.ofHours(1);
 
     public StepSchedule {
-        legs = List.copyOf(legs);
-        if (at < 0 || at >= legs.size()) {
-            throw new IllegalArgumentException("A schedule of " + legs.size() + " steps has no step " + at);
+        steps = List.copyOf(steps);
+        if (currentIndex < 0 || currentIndex >= steps.size()) {
+            throw new IllegalArgumentException("A schedule of " + steps.size() + " steps has no step " + currentIndex);
         }
     }
 
-    public static StepSchedule of(List<Leg> legs) {
-        return new StepSchedule(legs, 0, Duration.ZERO);
+    public static StepSchedule of(List<SimulatedStep> steps) {
+        return new StepSchedule(steps, 0, Duration.ZERO);
     }
 
     /**
      * Returns the typical schedule for a cluster of this kind and size. Its median duration equals the estimate in the
      * {@link SchedulingSubject}.
      */
-    public static StepSchedule usual(Subject subject, DurationModel pace) {
-        return subject.traits().in(Dimension.KIND).contains("kafka") ? kafka(subject, pace) : cassandra(subject, pace);
+    public static StepSchedule defaultFor(SchedulingSubject subject, DurationModel durationModel) {
+        return subject.traits().valuesIn(Dimension.KIND).contains("kafka") ? defaultForKafka(subject, durationModel) : defaultForCassandra(subject, durationModel);
     }
 
     /** Returns a copy that has been at the given step for the given time. */
-    public StepSchedule standingAt(int step, Duration since) {
-        return new StepSchedule(legs, step, since);
+    public StepSchedule withPosition(int index, Duration newElapsed) {
+        return new StepSchedule(steps, index, newElapsed);
     }
 
-    public Duration expected() {
-        return legs.stream().map(Leg::expected).reduce(Duration.ZERO, Duration::plus);
+    public Duration expectedDuration() {
+        return steps.stream().map(SimulatedStep::expected).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static StepSchedule cassandra(Subject subject, DurationModel pace) {
-        return of(legs("extend-replication", "rebuild", "cutover", subject, pace));
+    private static StepSchedule defaultForCassandra(SchedulingSubject subject, DurationModel durationModel) {
+        return of(defaultSteps("extend-replication", "rebuild", "cutover", subject, durationModel));
     }
 
-    private static StepSchedule kafka(Subject subject, DurationModel pace) {
-        return of(legs("join-brokers", "move-partitions", "move-controllers", subject, pace));
+    private static StepSchedule defaultForKafka(SchedulingSubject subject, DurationModel durationModel) {
+        return of(defaultSteps("join-brokers", "move-partitions", "move-controllers", subject, durationModel));
     }
 
-    private static List<Leg> legs(String joins, String streams, String cutsOver, Subject subject, DurationModel pace) {
-        Duration before = pace.beforeData();
-        Duration after = pace.afterData();
-        Duration joining = atMost(ATOMIC, percent(30, before));
-        Duration cuttingOver = atMost(ATOMIC, percent(15, after));
+    private static List<SimulatedStep> defaultSteps(String joinStep, String copyStep, String cutoverStep, SchedulingSubject subject, DurationModel durationModel) {
+        Duration beforeData = durationModel.preparationTime();
+        Duration afterData = durationModel.completionTime();
+        Duration joinDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(30, beforeData));
+        Duration cutoverDuration = cappedAt(MAX_ATOMIC_STEP_DURATION, percentOf(15, afterData));
         return List.of(
-                Leg.interruptible("preflight", percent(5, before), CERTAIN),
-                Leg.interruptible("provision", percent(95, before).minus(joining), USUAL),
-                Leg.atomic(joins, joining, USUAL),
-                Leg.interruptible(streams, pace.streaming(subject.nodes(), subject.dataBytes()), USUAL),
-                Leg.interruptible("verify", percent(60, after).minus(cuttingOver), USUAL),
-                Leg.atomic(cutsOver, cuttingOver, USUAL),
-                Leg.ofNoReturn("point-of-no-return", Duration.ZERO),
-                Leg.interruptible("retire", percent(40, after), USUAL));
+                SimulatedStep.interruptible("preflight", percentOf(5, beforeData), LOW_P90_FACTOR),
+                SimulatedStep.interruptible("provision", percentOf(95, beforeData).minus(joinDuration), DEFAULT_P90_FACTOR),
+                SimulatedStep.atomic(joinStep, joinDuration, DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible(copyStep, durationModel.estimateStreaming(subject.nodes(), subject.dataBytes()), DEFAULT_P90_FACTOR),
+                SimulatedStep.interruptible("verify", percentOf(60, afterData).minus(cutoverDuration), DEFAULT_P90_FACTOR),
+                SimulatedStep.atomic(cutoverStep, cutoverDuration, DEFAULT_P90_FACTOR),
+                SimulatedStep.pointOfNoReturn("point-of-no-return", Duration.ZERO),
+                SimulatedStep.interruptible("retire", percentOf(40, afterData), DEFAULT_P90_FACTOR));
     }
 
-    private static Duration atMost(Duration most, Duration wanted) {
-        return wanted.compareTo(most) > 0 ? most : wanted;
+    private static Duration cappedAt(Duration max, Duration duration) {
+        return duration.compareTo(max) > 0 ? max : duration;
     }
 
-    private static Duration percent(int part, Duration whole) {
-        return whole.multipliedBy(part).dividedBy(100);
+    private static Duration percentOf(int percent, Duration total) {
+        return total.multipliedBy(percent).dividedBy(100);
     }
 }

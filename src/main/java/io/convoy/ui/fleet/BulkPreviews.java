@@ -13,7 +13,7 @@ import io.convoy.program.decide.WaveState;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.admission.WaveReports.ClusterReport;
 import io.convoy.wave.admission.WaveReports.WaveReport;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,11 +25,11 @@ import java.util.Optional;
 class BulkPreviews {
 
     private final WaveReports waves;
-    private final Holds holds;
+    private final HoldService holds;
     private final WavePlaces places;
     private final CallerRights rights;
 
-    BulkPreviews(WaveReports waves, Holds holds, WavePlaces places, CallerRights rights) {
+    BulkPreviews(WaveReports waves, HoldService holds, WavePlaces places, CallerRights rights) {
         this.waves = waves;
         this.holds = holds;
         this.places = places;
@@ -37,12 +37,12 @@ class BulkPreviews {
     }
 
     BulkPreview of(BulkOrder order, List<ClusterSummary> clusters) {
-        List<WaveReport> reports = waves.all();
+        List<WaveReport> reports = waves.listReports();
         Map<ClusterName, Phase> phases = reports.stream()
                 .flatMap(wave -> wave.clusters().stream())
                 .collect(toMap(ClusterReport::cluster, ClusterReport::progress));
         List<Hold> standing =
-                holds.standing().stream().map(Holds.Standing::hold).toList();
+                holds.listActive().stream().map(HoldService.ActiveHold::hold).toList();
         Verdicts verdicts = new Verdicts(order, stateOf(order, reports));
         Map<ClusterName, Verdict> found = new LinkedHashMap<>();
         for (ClusterSummary cluster : clusters) {

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toMap;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.wave.people.Choices;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.ClusterSkipService;
+import io.convoy.wave.people.HoldService;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 @Singleton
 class BulkWork {
 
-    private final Holds holds;
-    private final Choices choices;
+    private final HoldService holds;
+    private final ClusterSkipService choices;
     private final WavePlaces places;
     private final PlanRounds plans;
 
-    BulkWork(Holds holds, Choices choices, WavePlaces places, PlanRounds plans) {
+    BulkWork(HoldService holds, ClusterSkipService choices, WavePlaces places, PlanRounds plans) {
         this.holds = holds;
         this.choices = choices;
         this.places = places;
@@ -32,9 +32,9 @@ class BulkWork {
         List<ClusterName> clusters = preview.possible();
         return switch (preview.order().action()) {
             case PLAN -> plans.make(clusters, by);
-            case HOLD -> each(clusters, name -> holds.set(scope(name), why, Optional.empty(), false, by));
-            case RELEASE -> each(clusters, name -> holds.remove(scope(name), by));
-            case SKIP -> each(clusters, name -> choices.skip(name, why, by));
+            case HOLD -> each(clusters, name -> holds.setHold(scope(name), why, Optional.empty(), false, by));
+            case RELEASE -> each(clusters, name -> holds.removeHold(scope(name), by));
+            case SKIP -> each(clusters, name -> choices.skipCluster(name, why, by));
             case WAVE -> {
                 places.put(clusters, preview.order().wave(), why, by);
                 yield each(clusters, name -> {});

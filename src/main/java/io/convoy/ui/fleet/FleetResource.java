@@ -8,7 +8,7 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
-import io.convoy.wave.people.Programs;
+import io.convoy.wave.people.ProgramService;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -31,10 +31,10 @@ class FleetResource {
 
     private final Pages pages;
     private final FleetList fleet;
-    private final Programs programs;
+    private final ProgramService programs;
     private final Outlooks outlooks;
 
-    FleetResource(Pages pages, FleetList fleet, Programs programs, Outlooks outlooks) {
+    FleetResource(Pages pages, FleetList fleet, ProgramService programs, Outlooks outlooks) {
         this.pages = pages;
         this.fleet = fleet;
         this.programs = programs;
@@ -75,6 +75,6 @@ class FleetResource {
                 page,
                 view,
                 view.rows(outlooks.present()),
-                BulkOrder.choices(page.grants(), programs.program().program().waves()));
+                BulkOrder.choices(page.grants(), programs.readProgram().program().waves()));
     }
 }

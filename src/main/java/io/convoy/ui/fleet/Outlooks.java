@@ -6,7 +6,7 @@ import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.StepReport;
-import io.convoy.wave.timeline.Timelines;
+import io.convoy.wave.timeline.TimelineService;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 class Outlooks {
 
     private final RunService runs;
-    private final Timelines timelines;
+    private final TimelineService timelines;
 
-    Outlooks(RunService runs, Timelines timelines) {
+    Outlooks(RunService runs, TimelineService timelines) {
         this.runs = runs;
         this.timelines = timelines;
     }
@@ -39,7 +39,7 @@ class Outlooks {
 
     Function<ClusterSummary, Outlook> present() {
         Map<ClusterName, Run> active = runs.listActive().stream().collect(Collectors.toMap(Run::cluster, run -> run));
-        Function<ClusterName, Optional<Instant>> starts = timelines.starts();
+        Function<ClusterName, Optional<Instant>> starts = timelines.expectedStarts();
         return cluster -> {
             ClusterName name = new ClusterName(cluster.name());
             List<StepReport> steps =

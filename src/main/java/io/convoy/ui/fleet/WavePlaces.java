@@ -5,7 +5,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.program.model.Program;
 import io.convoy.wave.people.ProgramChange;
-import io.convoy.wave.people.Programs;
+import io.convoy.wave.people.ProgramService;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.List;
@@ -16,9 +16,9 @@ import java.util.Optional;
 @Singleton
 class WavePlaces {
 
-    private final Programs programs;
+    private final ProgramService programs;
 
-    WavePlaces(Programs programs) {
+    WavePlaces(ProgramService programs) {
         this.programs = programs;
     }
 
@@ -28,14 +28,14 @@ class WavePlaces {
      */
     Map<ClusterName, String> objections(List<ClusterName> clusters, String wave) {
         Map<ClusterName, String> objections = new HashMap<>();
-        Program unused = placed(programs.program().program(), clusters, wave, objections);
+        Program unused = placed(programs.readProgram().program(), clusters, wave, objections);
         return objections;
     }
 
     /** Assigns as many clusters as possible. A rejected list is bisected until the clusters at fault are found. */
     private Program placed(
             Program program, List<ClusterName> clusters, String wave, Map<ClusterName, String> objections) {
-        Program changed = program.placing(clusters, wave);
+        Program changed = program.withClustersInWave(clusters, wave);
         Optional<String> objection = objection(changed);
         if (objection.isEmpty() || clusters.isEmpty()) {
             return changed;
@@ -51,7 +51,7 @@ class WavePlaces {
 
     private Optional<String> objection(Program program) {
         try {
-            programs.check(program);
+            programs.validateProgram(program);
             return Optional.empty();
         } catch (Refusal refusal) {
             return Optional.of(refusal.detail());
@@ -59,8 +59,8 @@ class WavePlaces {
     }
 
     void put(List<ClusterName> clusters, String wave, String why, Actor by) {
-        Programs.Versioned present = programs.program();
-        Program changed = present.program().placing(clusters, wave);
-        programs.replace(new ProgramChange(changed, Optional.of(present.version()), true, why), by);
+        ProgramService.VersionedProgram present = programs.readProgram();
+        Program changed = present.program().withClustersInWave(clusters, wave);
+        programs.replaceProgram(new ProgramChange(changed, Optional.of(present.version()), true, why), by);
     }
 }

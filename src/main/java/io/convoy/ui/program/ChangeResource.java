@@ -5,8 +5,8 @@ import io.convoy.api.http.Needs;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.form.ProgramForm;
-import io.convoy.program.form.ProgramPlaces;
+import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.form.ProgramProblemLocator;
 import io.convoy.program.model.Program;
 import io.convoy.simulation.forecast.LimitCost;
 import io.convoy.ui.page.PageView;
@@ -14,9 +14,9 @@ import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.people.ProgramChange;
 import io.convoy.wave.people.ProgramVersions;
-import io.convoy.wave.people.Programs;
+import io.convoy.wave.people.ProgramService;
 import io.convoy.wave.timeline.Trial;
-import io.convoy.wave.timeline.Trials;
+import io.convoy.wave.timeline.WhatIfService;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -47,12 +47,12 @@ class ChangeResource {
     private static final int VERSIONS = 10;
 
     private final Pages pages;
-    private final Programs programs;
+    private final ProgramService programs;
     private final ProgramVersions versions;
-    private final Trials trials;
+    private final WhatIfService trials;
     private final CallerIdentity caller;
 
-    ChangeResource(Pages pages, Programs programs, ProgramVersions versions, Trials trials, CallerIdentity caller) {
+    ChangeResource(Pages pages, ProgramService programs, ProgramVersions versions, WhatIfService trials, CallerIdentity caller) {
         this.pages = pages;
         this.programs = programs;
         this.versions = versions;
@@ -85,8 +85,8 @@ class ChangeResource {
     @Needs(Permission.FLEET_READ)
     @Operation(hidden = true)
     public Response page(@QueryParam("change") @Nullable String change) {
-        Programs.Versioned present = programs.program();
-        Draft stored = new Draft(ProgramForm.yaml(present.program()), present.version(), "");
+        ProgramService.VersionedProgram present = programs.readProgram();
+        Draft stored = new Draft(ProgramSerializer.toYaml(present.program()), present.version(), "");
         if (change == null || change.isBlank()) {
             return answer(stored, () -> null);
         }
@@ -95,10 +95,10 @@ class ChangeResource {
                 .filter(one -> !one.isEmpty())
                 .toList();
         try {
-            Program changed = Trials.changed(present.program(), changes);
+            Program changed = WhatIfService.applyChanges(present.program(), changes);
             return answer(
-                    new Draft(ProgramForm.yaml(changed), present.version(), String.join(", ", changes)),
-                    () -> trials.of(changed, List.of()));
+                    new Draft(ProgramSerializer.toYaml(changed), present.version(), String.join(", ", changes)),
+                    () -> trials.evaluate(changed, List.of()));
         } catch (Refusal refusal) {
             return refused(stored, refusal);
         }
@@ -110,7 +110,7 @@ class ChangeResource {
     @Needs(Permission.FLEET_READ)
     @Operation(hidden = true)
     public Response fields(@Nullable MultivaluedMap<String, String> sent) {
-        return page(ProgramField.of(programs.program().program()).stream()
+        return page(ProgramField.of(programs.readProgram().program()).stream()
                 .flatMap(field -> field.change(sent == null ? null : sent.getFirst(field.path())).stream())
                 .collect(Collectors.joining(";")));
     }
@@ -124,7 +124,7 @@ class ChangeResource {
     @Needs(Permission.FLEET_READ)
     @Operation(hidden = true)
     public TemplateInstance costs() {
-        return new CostsPage(pages.of(Section.PROGRAM, "What each limit costs").still(), trials.costs());
+        return new CostsPage(pages.of(Section.PROGRAM, "What each limit costs").still(), trials.estimateRuleCosts());
     }
 
     @POST
@@ -136,7 +136,7 @@ class ChangeResource {
             @FormParam("version") long version,
             @FormParam("comment") @Nullable String comment) {
         Draft draft = draft(document, version, comment);
-        return answer(draft, () -> trials.of(ProgramForm.read(draft.document()), List.of()));
+        return answer(draft, () -> trials.evaluate(ProgramSerializer.parse(draft.document()), List.of()));
     }
 
     @POST
@@ -148,11 +148,11 @@ class ChangeResource {
             @FormParam("comment") @Nullable String comment) {
         Draft draft = draft(document, version, comment);
         try {
-            Programs.Versioned saved = ProgramPlaces.located(
+            ProgramService.VersionedProgram saved = ProgramProblemLocator.withProblemLocations(
                     draft.document(),
-                    () -> programs.replace(
+                    () -> programs.replaceProgram(
                             new ProgramChange(
-                                    ProgramForm.read(draft.document()), Optional.of(version), false, draft.comment()),
+                                    ProgramSerializer.parse(draft.document()), Optional.of(version), false, draft.comment()),
                             caller.actor()));
             return pages.next("/ui/program", "The program was changed: this is version " + saved.version());
         } catch (Refusal refusal) {
@@ -168,7 +168,7 @@ class ChangeResource {
 
     private Response answer(Draft draft, Supplier<@Nullable Trial> asked) {
         try {
-            Trial trial = ProgramPlaces.located(draft.document(), asked);
+            Trial trial = ProgramProblemLocator.withProblemLocations(draft.document(), asked);
             return Response.ok(view(draft, trial, "", List.of())).build();
         } catch (Refusal refusal) {
             return refused(draft, refusal);
@@ -189,7 +189,7 @@ class ChangeResource {
                 trial == null ? null : new TrialView(trial),
                 refused,
                 problems,
-                ProgramField.of(programs.program().program()),
-                versions.all().stream().limit(VERSIONS).toList());
+                ProgramField.of(programs.readProgram().program()),
+                versions.listVersions().stream().limit(VERSIONS).toList());
     }
 }

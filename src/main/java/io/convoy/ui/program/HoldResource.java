@@ -6,7 +6,7 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Plurals;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.ui.page.Pages;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 class HoldResource {
 
     private final Pages pages;
-    private final Holds holds;
+    private final HoldService holds;
     private final CallerIdentity caller;
 
-    HoldResource(Pages pages, Holds holds, CallerIdentity caller) {
+    HoldResource(Pages pages, HoldService holds, CallerIdentity caller) {
         this.pages = pages;
         this.holds = holds;
         this.caller = caller;
@@ -40,9 +40,9 @@ class HoldResource {
     @Needs(Permission.MOVE_STOP)
     @Operation(hidden = true)
     public Response hold(@PathParam("scope") String scope, @FormParam("reason") @Nullable String reason) {
-        Holds.Standing held =
-                holds.set(HoldScope.parse(scope), Pages.reason(reason), Optional.empty(), false, caller.actor());
-        return pages.next("/ui/program", "Held: " + Plurals.format(held.clusters(), "cluster"));
+        HoldService.ActiveHold held =
+                holds.setHold(HoldScope.parse(scope), Pages.reason(reason), Optional.empty(), false, caller.actor());
+        return pages.next("/ui/program", "Held: " + Plurals.format(held.clusterCount(), "cluster"));
     }
 
     @POST
@@ -50,7 +50,7 @@ class HoldResource {
     @Needs(Permission.MOVE_START)
     @Operation(hidden = true)
     public Response release(@PathParam("scope") String scope) {
-        holds.remove(HoldScope.parse(scope), caller.actor());
+        holds.removeHold(HoldScope.parse(scope), caller.actor());
         return pages.next("/ui/program", "The hold on " + scope + " is released");
     }
 }

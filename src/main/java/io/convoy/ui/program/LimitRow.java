@@ -1,8 +1,8 @@
 package io.convoy.ui.program;
 
 import io.convoy.program.decide.LimitUse;
-import io.convoy.wave.timeline.Trends;
-import io.convoy.wave.timeline.Trends.LimitSample;
+import io.convoy.wave.timeline.TrendStore;
+import io.convoy.wave.timeline.TrendStore.LimitSample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ record LimitRow(LimitUse use, String bars, long fullHours) {
     }
 
     private static String bar(LimitSample sample, Instant now) {
-        long x = Duration.between(now.minus(Trends.KEPT), sample.hour()).toHours();
+        long x = Duration.between(now.minus(TrendStore.RETENTION), sample.hour()).toHours();
         return "M" + x + " " + HEIGHT + "v-" + (HEIGHT * sample.used() / Math.max(sample.used(), sample.most()));
     }
 }

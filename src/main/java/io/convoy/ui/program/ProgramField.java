@@ -3,7 +3,7 @@ package io.convoy.ui.program;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ record ProgramField(String path, String label, String value) {
 
     static List<ProgramField> of(Program program) {
         try {
-            return within(JSON.readTree(ProgramForm.json(program)), "", "")
+            return within(JSON.readTree(ProgramSerializer.toJson(program)), "", "")
                     .limit(MOST)
                     .toList();
         } catch (JsonProcessingException e) {

@@ -13,7 +13,7 @@ import io.convoy.ui.page.Section;
 import io.convoy.wave.people.ProgramProgress;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Wave;
-import io.convoy.wave.timeline.Trends;
+import io.convoy.wave.timeline.TrendStore;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.RawString;
 import io.quarkus.qute.TemplateInstance;
@@ -41,10 +41,10 @@ class ProgramResource {
     private final Pages pages;
     private final SeenTimeline timelines;
     private final ProgramProgress progress;
-    private final Trends trends;
+    private final TrendStore trends;
     private final CallerRights rights;
 
-    ProgramResource(Pages pages, SeenTimeline timelines, ProgramProgress progress, Trends trends, CallerRights rights) {
+    ProgramResource(Pages pages, SeenTimeline timelines, ProgramProgress progress, TrendStore trends, CallerRights rights) {
         this.pages = pages;
         this.timelines = timelines;
         this.progress = progress;
@@ -86,7 +86,7 @@ class ProgramResource {
         Timeline timeline = timelines.present(view);
         Predicate<String> shown = shown(timeline, open == null ? List.of() : open);
         GanttView drawn = new GanttView(
-                chosen == Zoom.ALL ? timeline.whole() : view, page.zone(), shown, name -> "/ui/clusters/" + name);
+                chosen == Zoom.ALL ? timeline.fullRange() : view, page.zone(), shown, name -> "/ui/clusters/" + name);
         return new ProgramPage(
                 page,
                 List.of(Zoom.values()),
@@ -97,7 +97,7 @@ class ProgramResource {
                 timeline.waves().stream()
                         .map(wave -> new WaveRow(wave, shown.test(wave.name())))
                         .toList(),
-                rights.seeAll() ? LimitRow.of(progress.limits(), trends.limits(), page.now()) : List.of(),
+                rights.seeAll() ? LimitRow.of(progress.listLimitUsage(), trends.listLimitSamples(), page.now()) : List.of(),
                 timeline.holds().stream()
                         .map(hold -> new HoldRow(hold.scope().value(), GanttChart.describeHold(hold, page.zone())))
                         .toList());

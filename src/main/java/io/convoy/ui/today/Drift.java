@@ -1,7 +1,7 @@
 package io.convoy.ui.today;
 
 import io.convoy.base.DurationText;
-import io.convoy.wave.timeline.Trends;
+import io.convoy.wave.timeline.TrendStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record Drift(Instant since, Duration later) {
 
-    static Optional<Drift> of(Instant likely, List<Trends.EndSample> earlier) {
+    static Optional<Drift> of(Instant likely, List<TrendStore.EndSample> earlier) {
         return earlier.stream()
                 .findFirst()
                 .map(first -> new Drift(first.hour(), Duration.between(first.likely(), likely)));

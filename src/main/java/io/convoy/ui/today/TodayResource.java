@@ -9,7 +9,7 @@ import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Pages;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.timeline.Timeline.Outcome;
-import io.convoy.wave.timeline.Trends;
+import io.convoy.wave.timeline.TrendStore;
 import io.convoy.wave.today.Standings;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -32,9 +32,9 @@ class TodayResource {
     private final Pages pages;
     private final SeenAgenda agenda;
     private final SeenTimeline timelines;
-    private final Trends trends;
+    private final TrendStore trends;
 
-    TodayResource(Pages pages, SeenAgenda agenda, SeenTimeline timelines, Trends trends) {
+    TodayResource(Pages pages, SeenAgenda agenda, SeenTimeline timelines, TrendStore trends) {
         this.pages = pages;
         this.agenda = agenda;
         this.timelines = timelines;
@@ -71,7 +71,7 @@ class TodayResource {
                 present.standings(),
                 end.likely().orElse(null),
                 end.latest().orElse(null),
-                end.likely().flatMap(likely -> Drift.of(likely, trends.ends())).orElse(null),
+                end.likely().flatMap(likely -> Drift.of(likely, trends.listEndSamples())).orElse(null),
                 present.items().stream().map(MatterRow::new).toList());
     }
 }

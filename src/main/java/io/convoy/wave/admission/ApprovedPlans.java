@@ -16,26 +16,26 @@ import java.util.Set;
 public class ApprovedPlans {
 
     private final PlanService plans;
-    private final MissingPeople people;
+    private final OperatorCoverageCheck operatorCoverage;
 
-    ApprovedPlans(PlanService plans, MissingPeople people) {
+    ApprovedPlans(PlanService plans, OperatorCoverageCheck operatorCoverage) {
         this.plans = plans;
-        this.people = people;
+        this.operatorCoverage = operatorCoverage;
     }
 
-    Optional<Approval> approved(ClusterName cluster) {
+    Optional<Approval> findApproval(ClusterName cluster) {
         return plans.findActiveApproval(cluster);
     }
 
     /** Reads which clusters currently have a plan and an approval. */
-    Obstacles obstacles() {
-        return new Obstacles(plans.findPlannedClusters(), plans.findActiveApprovals());
+    PlanStatusSnapshot snapshot() {
+        return new PlanStatusSnapshot(plans.findPlannedClusters(), plans.findActiveApprovals());
     }
 
     /** Reads the cluster and returns why its approved plan is stale, or empty if the plan is up to date. */
-    public Optional<String> staleness(ClusterName cluster) {
+    public Optional<String> findStaleness(ClusterName cluster) {
         try {
-            return approved(cluster).flatMap(approval -> plans.checkStaleness(cluster, approval.revision())
+            return findApproval(cluster).flatMap(approval -> plans.checkStaleness(cluster, approval.revision())
                     .findRejectionReason());
         } catch (Refusal e) {
             return Optional.of(e.detail());
@@ -45,7 +45,7 @@ public class ApprovedPlans {
     /**
      * Returns the first blocking finding of the cluster's latest plan, or empty if there is no such finding or no plan.
      */
-    public Optional<String> blocker(ClusterName cluster) {
+    public Optional<String> findBlocker(ClusterName cluster) {
         return plans.findLatest(cluster).stream()
                 .flatMap(revision -> revision.plan().findings().stream())
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -54,28 +54,28 @@ public class ApprovedPlans {
     }
 
     /** Returns which part of the plan no operator is authorised to handle, or empty if all parts are covered. */
-    public Optional<String> unattended(ClusterName cluster) {
-        return people.of(cluster);
+    public Optional<String> findMissingOperators(ClusterName cluster) {
+        return operatorCoverage.of(cluster);
     }
 
     /** The clusters that have a plan, and their active approvals, at one point in time. */
-    record Obstacles(Set<ClusterName> planned, Map<ClusterName, Approval> approvals) {
+    record PlanStatusSnapshot(Set<ClusterName> plannedClusters, Map<ClusterName, Approval> approvals) {
 
         /** Returns why the cluster has no plan that can be run, or empty if it has one. */
-        Optional<String> of(ClusterName cluster) {
+        Optional<String> findObstacle(ClusterName cluster) {
             if (approvals.containsKey(cluster)) {
                 return Optional.empty();
             }
             return Optional.of(
-                    planned.contains(cluster)
+                    plannedClusters.contains(cluster)
                             ? "Its plan is not approved: review it (./convoy review " + cluster + ") and approve it"
                             : "It has no plan: create one (./convoy plan " + cluster + ") and get it approved");
         }
 
         /** Returns whether a plan was approved after the given run ended. */
-        boolean isApprovedSince(Run ended) {
-            return Optional.ofNullable(approvals.get(ended.cluster()))
-                    .filter(approval -> approval.at().isAfter(ended.changedAt()))
+        boolean isApprovedSince(Run endedRun) {
+            return Optional.ofNullable(approvals.get(endedRun.cluster()))
+                    .filter(approval -> approval.at().isAfter(endedRun.changedAt()))
                     .isPresent();
         }
     }

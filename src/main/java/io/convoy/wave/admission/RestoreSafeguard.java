@@ -4,7 +4,7 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.database.RestoreMarker;
 import io.convoy.execution.engine.RestoredRuns;
-import io.convoy.program.decide.WaveStanding;
+import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
 import io.convoy.wave.store.ProgramStore;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -72,7 +72,7 @@ class RestoreSafeguard {
 
     private void stopWorkOnce(String backupTime) {
         // The lock serialises instances that start together.
-        program.lock();
+        program.lockProgram();
         String subject = "backup:" + backupTime;
         if (findMarker().isEmpty() && !audit.listSummaries(subject, RESTORED).isEmpty()) {
             return;
@@ -87,11 +87,11 @@ class RestoreSafeguard {
     }
 
     private void pauseWaves(String reason) {
-        program.waves().forEach((wave, standing) -> {
-            if (standing.state() == WaveState.STARTED) {
-                program.save(
+        program.readWaveStatuses().forEach((wave, waveControl) -> {
+            if (waveControl.state() == WaveState.STARTED) {
+                program.saveWaveStatus(
                         wave,
-                        new WaveStanding(WaveState.PAUSED, standing.failuresBorne()),
+                        new WaveControlState(WaveState.PAUSED, waveControl.acknowledgedFailures()),
                         Actor.CONVOY.name(),
                         clock.instant());
                 audit.record(Actor.CONVOY, "wave.paused", wave, Map.of("reason", reason));

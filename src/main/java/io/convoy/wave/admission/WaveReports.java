@@ -1,14 +1,14 @@
 package io.convoy.wave.admission;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.Admission;
-import io.convoy.program.decide.Decision;
+import io.convoy.program.decide.ClusterAdmission;
+import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.decide.Situation;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.decide.WithholdReason;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -22,12 +22,12 @@ import java.util.Optional;
 @ApplicationScoped
 public class WaveReports {
 
-    private final Rosters rosters;
-    private final Situations situations;
+    private final RosterCache rosterCache;
+    private final SituationReader situationReader;
 
-    WaveReports(Rosters rosters, Situations situations) {
-        this.rosters = rosters;
-        this.situations = situations;
+    WaveReports(RosterCache rosterCache, SituationReader situationReader) {
+        this.rosterCache = rosterCache;
+        this.situationReader = situationReader;
     }
 
     /** A wave with its clusters, including why each waiting cluster has not started. */
@@ -47,49 +47,49 @@ public class WaveReports {
      * @param expectedRelease when the reason ends without an operator's action, if that is known
      */
     public record Waits(String kind, String reason, Optional<Instant> expectedRelease) {
-        public static Waits of(WithholdReason keeper) {
-            return new Waits(keeper.kind(), keeper.words(), keeper.release());
+        public static Waits of(WithholdReason withholdReason) {
+            return new Waits(withholdReason.kind(), withholdReason.description(), withholdReason.releaseTime());
         }
     }
 
     @Transactional
-    public List<WaveReport> all() {
-        Roster roster = roster();
-        Situation situation = situation(roster);
-        Map<ClusterName, WithholdReason> keepers = keepers(Admission.decide(roster, situation));
+    public List<WaveReport> listReports() {
+        ProgramRoster roster = currentRoster();
+        ProgramSituation situation = readSituation(roster);
+        Map<ClusterName, WithholdReason> withholdReasons = withholdReasonsByCluster(ClusterAdmission.decideAll(roster, situation));
         return roster.program().waves().stream()
-                .map(wave -> report(wave, roster, situation, keepers))
+                .map(wave -> createWaveReport(wave, roster, situation, withholdReasons))
                 .toList();
     }
 
-    public Roster roster() {
-        return rosters.present();
+    public ProgramRoster currentRoster() {
+        return rosterCache.current();
     }
 
-    public Situation situation(Roster roster) {
-        return situations.of(roster);
+    public ProgramSituation readSituation(ProgramRoster roster) {
+        return situationReader.readSituation(roster);
     }
 
-    public static Map<ClusterName, WithholdReason> keepers(List<Decision> decisions) {
-        Map<ClusterName, WithholdReason> keepers = new HashMap<>();
-        for (Decision decision : decisions) {
-            if (decision instanceof Decision.Withheld withheld) {
-                keepers.put(withheld.cluster(), withheld.keeper());
+    public static Map<ClusterName, WithholdReason> withholdReasonsByCluster(List<AdmissionDecision> decisions) {
+        Map<ClusterName, WithholdReason> withholdReasons = new HashMap<>();
+        for (AdmissionDecision decision : decisions) {
+            if (decision instanceof AdmissionDecision.Withheld withheld) {
+                withholdReasons.put(withheld.cluster(), withheld.reason());
             }
         }
-        return keepers;
+        return withholdReasons;
     }
 
-    private static WaveReport report(
-            Wave wave, Roster roster, Situation situation, Map<ClusterName, WithholdReason> keepers) {
+    private static WaveReport createWaveReport(
+            Wave wave, ProgramRoster roster, ProgramSituation situation, Map<ClusterName, WithholdReason> withholdReasons) {
         List<ClusterReport> clusters = roster.members().stream()
                 .filter(member -> member.wave().name().equals(wave.name()))
-                .map(member -> report(member, situation, Optional.ofNullable(keepers.get(member.cluster()))))
+                .map(member -> createClusterReport(member, situation, Optional.ofNullable(withholdReasons.get(member.cluster()))))
                 .toList();
-        return new WaveReport(wave.name(), situation.wave(wave.name()).state(), clusters);
+        return new WaveReport(wave.name(), situation.waveStatusOf(wave.name()).state(), clusters);
     }
 
-    private static ClusterReport report(Member member, Situation situation, Optional<WithholdReason> keeper) {
-        return new ClusterReport(member.cluster(), situation.of(member).phase(), keeper.map(Waits::of));
+    private static ClusterReport createClusterReport(ProgramMember member, ProgramSituation situation, Optional<WithholdReason> withholdReason) {
+        return new ClusterReport(member.cluster(), situation.progressOf(member).phase(), withholdReason.map(Waits::of));
     }
 }

@@ -33,7 +33,7 @@ public record Explanation(
         this(cluster, moving, reason, keptBy, expectedRelease, Optional.empty(), List.of());
     }
 
-    Explanation starting(Optional<Instant> expected) {
-        return new Explanation(cluster, moving, reason, keptBy, expectedRelease, expected, instructions);
+    Explanation withExpectedStart(Optional<Instant> newExpectedStart) {
+        return new Explanation(cluster, moving, reason, keptBy, expectedRelease, newExpectedStart, instructions);
     }
 }

@@ -12,27 +12,27 @@ import java.util.Optional;
  * @param allowEmpty whether selectors that match no cluster are accepted
  * @param comment the reason for the change, which is shown in the version history; may be empty
  */
-public record ProgramChange(Program program, Optional<Long> over, boolean allowEmpty, String comment) {
+public record ProgramChange(Program program, Optional<Long> baseVersion, boolean allowEmpty, String comment) {
 
-    private static final int LONGEST_COMMENT = 500;
+    private static final int MAX_COMMENT_LENGTH = 500;
 
     public ProgramChange {
-        if (comment.length() > LONGEST_COMMENT) {
-            throw Refusal.invalid("A comment has at most " + LONGEST_COMMENT + " characters", List.of());
+        if (comment.length() > MAX_COMMENT_LENGTH) {
+            throw Refusal.invalid("A comment has at most " + MAX_COMMENT_LENGTH + " characters", List.of());
         }
     }
 
     /** Creates a change without version or selector checks, for a program that was just derived from the stored one. */
-    static ProgramChange regardless(Program program) {
+    static ProgramChange unconditional(Program program) {
         return new ProgramChange(program, Optional.empty(), true, "");
     }
 
-    Optional<String> why() {
+    Optional<String> nonBlankComment() {
         return Optional.of(comment.strip()).filter(text -> !text.isEmpty());
     }
 
-    void checkVersion(long present) {
-        if (over.filter(version -> version != present).isPresent()) {
+    void requireBaseVersion(long currentVersion) {
+        if (baseVersion.filter(version -> version != currentVersion).isPresent()) {
             throw Refusal.versionMismatch(
                     "Someone else has changed the program meanwhile, so nothing was written. Read it again (./convoy"
                             + " program) and repeat your change there");

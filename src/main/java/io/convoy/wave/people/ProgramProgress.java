@@ -2,8 +2,8 @@ package io.convoy.wave.people;
 
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.LimitUse;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.decide.Situation;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveState;
 import io.convoy.wave.admission.WaveReports;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -20,10 +20,10 @@ import java.util.Optional;
 public class ProgramProgress {
 
     private final WaveReports reports;
-    private final Forecasts forecasts;
+    private final ForecastService forecasts;
     private final Clock clock;
 
-    ProgramProgress(WaveReports reports, Forecasts forecasts, Clock clock) {
+    ProgramProgress(WaveReports reports, ForecastService forecasts, Clock clock) {
         this.reports = reports;
         this.forecasts = forecasts;
         this.clock = clock;
@@ -40,42 +40,42 @@ public class ProgramProgress {
             String name, WaveState state, WaveCounts counts, Optional<String> missing, Optional<Instant> expectedEnd) {}
 
     /** Returns a summary of each wave, in program order. */
-    public List<WaveSummary> waves() {
+    public List<WaveSummary> summarizeWaves() {
         // Simulate outside the transaction, to keep the transaction short.
-        Map<String, Instant> ends = forecasts.endsOfWaves();
-        return QuarkusTransaction.requiringNew().call(() -> waves(ends));
+        Map<String, Instant> expectedEnds = forecasts.expectedWaveEnds();
+        return QuarkusTransaction.requiringNew().call(() -> summarizeWaves(expectedEnds));
     }
 
-    private List<WaveSummary> waves(Map<String, Instant> ends) {
-        Roster roster = reports.roster();
-        Situation situation = reports.situation(roster);
+    private List<WaveSummary> summarizeWaves(Map<String, Instant> expectedEnds) {
+        ProgramRoster roster = reports.currentRoster();
+        ProgramSituation situation = reports.readSituation(roster);
         return roster.program().waves().stream()
                 .map(wave -> {
                     WaveCounts counts = WaveCounts.of(roster.members().stream()
                             .filter(member -> member.wave().name().equals(wave.name()))
-                            .map(situation::of)
+                            .map(situation::progressOf)
                             .toList());
                     return new WaveSummary(
                             wave.name(),
-                            situation.wave(wave.name()).state(),
+                            situation.waveStatusOf(wave.name()).state(),
                             counts,
-                            counts.missing(),
-                            Optional.ofNullable(ends.get(wave.name())));
+                            counts.describeMissingApprovals(),
+                            Optional.ofNullable(expectedEnds.get(wave.name())));
                 })
                 .toList();
     }
 
     @Transactional
-    public List<LimitUse> limits() {
-        Roster roster = reports.roster();
-        return LimitUse.of(roster, reports.situation(roster));
+    public List<LimitUse> listLimitUsage() {
+        ProgramRoster roster = reports.currentRoster();
+        return LimitUse.of(roster, reports.readSituation(roster));
     }
 
     /** Returns the state of a cluster's windows. A cluster that is in no wave is always open. */
     @Transactional
-    public WorkWindow window(ClusterName cluster) {
-        return reports.roster()
-                .find(cluster)
+    public WorkWindow currentWindow(ClusterName cluster) {
+        return reports.currentRoster()
+                .findMember(cluster)
                 .map(member -> WorkWindow.of(member.open(), clock.instant()))
                 .orElse(WorkWindow.ALWAYS);
     }

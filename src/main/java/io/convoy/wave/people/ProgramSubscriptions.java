@@ -6,7 +6,7 @@ import io.convoy.hooks.subscriptions.HookSubscription;
 import io.convoy.hooks.subscriptions.SubscriptionSource;
 import io.convoy.program.model.Hook;
 import io.convoy.program.model.Program;
-import io.convoy.wave.admission.Rosters;
+import io.convoy.wave.admission.RosterCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.List;
@@ -16,32 +16,32 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 class ProgramSubscriptions implements SubscriptionSource {
 
-    private final Rosters rosters;
+    private final RosterCache rosterCache;
 
-    ProgramSubscriptions(Rosters rosters) {
-        this.rosters = rosters;
+    ProgramSubscriptions(RosterCache rosterCache) {
+        this.rosterCache = rosterCache;
     }
 
     @Override
     @Transactional
     public List<HookSubscription> listActive() {
-        return rosters.present().program().hooks().stream()
-                .map(ProgramSubscriptions::subscription)
+        return rosterCache.current().program().hooks().stream()
+                .map(ProgramSubscriptions::toSubscription)
                 .toList();
     }
 
     /** Rejects a program with invalid hooks. The error lists every event pattern that matches no event type. */
-    static void check(Program program) {
+    static void validateHooks(Program program) {
         List<Problem> problems = IntStream.range(0, program.hooks().size())
                 .boxed()
-                .flatMap(place -> subscription(program.hooks().get(place)).findProblems("/hooks/" + place).stream())
+                .flatMap(index -> toSubscription(program.hooks().get(index)).findProblems("/hooks/" + index).stream())
                 .toList();
         if (!problems.isEmpty()) {
             throw Refusal.invalid("The program's hooks are not valid; nothing was changed", problems);
         }
     }
 
-    private static HookSubscription subscription(Hook hook) {
+    private static HookSubscription toSubscription(Hook hook) {
         return new HookSubscription(hook.url(), hook.events(), hook.secret());
     }
 }

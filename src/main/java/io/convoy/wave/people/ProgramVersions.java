@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class ProgramVersions {
 
-    private static final String PROGRAM = "program";
-    private static final String CHANGED = "program.changed";
+    private static final String AUDIT_SUBJECT = "program";
+    private static final String AUDIT_ACTION = "program.changed";
     private static final JsonMapper JSON = new JsonMapper();
 
     private final AuditLog audit;
@@ -31,35 +31,35 @@ public class ProgramVersions {
     public record Version(long version, Instant at, String by, String comment) {}
 
     /** Returns all versions, newest first. */
-    public List<Version> all() {
-        List<AuditEntrySummary> changes = changes();
+    public List<Version> listVersions() {
+        List<AuditEntrySummary> changes = listChangeEntries();
         return IntStream.iterate(changes.size(), number -> number > 0, number -> number - 1)
-                .mapToObj(number -> version(number, changes.get(number - 1)))
+                .mapToObj(number -> toVersion(number, changes.get(number - 1)))
                 .toList();
     }
 
-    private static Version version(int number, AuditEntrySummary change) {
+    private static Version toVersion(int number, AuditEntrySummary change) {
         return new Version(number, change.at(), change.actor().name(), change.comment());
     }
 
     /** Returns one version of the program. Only that version's document is loaded, because each can be large. */
-    public Program program(long version) {
-        List<AuditEntrySummary> changes = changes();
+    public Program readProgram(long version) {
+        List<AuditEntrySummary> changes = listChangeEntries();
         if (version < 1 || version > changes.size()) {
             throw Refusal.notFound("The program has no version " + version + ": the newest is " + changes.size());
         }
-        long before = changes.get((int) version - 1).sequence() - 1;
+        long previousSequence = changes.get((int) version - 1).sequence() - 1;
         String details =
-                audit.listEntries(before, 1, Optional.of(PROGRAM)).get(0).act().details();
+                audit.listEntries(previousSequence, 1, Optional.of(AUDIT_SUBJECT)).get(0).act().details();
         try {
-            return StoredProgram.read(JSON.readTree(details).path("document").asText())
+            return StoredProgram.parse(JSON.readTree(details).path("document").asText())
                     .program();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("The details of an audit entry are JSON", e);
         }
     }
 
-    private List<AuditEntrySummary> changes() {
-        return audit.listSummaries(PROGRAM, CHANGED);
+    private List<AuditEntrySummary> listChangeEntries() {
+        return audit.listSummaries(AUDIT_SUBJECT, AUDIT_ACTION);
     }
 }

@@ -22,23 +22,23 @@ public record WaveCounts(
         long rolledBack,
         long skipped) {
 
-    static WaveCounts of(List<ClusterProgress> standings) {
+    static WaveCounts of(List<ClusterProgress> progressList) {
         return new WaveCounts(
-                standings.size(),
-                count(standings, Phase.NOT_STARTED),
-                standings.stream().filter(one -> one.obstacle().isPresent()).count(),
-                count(standings, Phase.MOVING),
-                standings.stream().filter(ClusterProgress::needsAttention).count(),
-                count(standings, Phase.SUCCEEDED),
-                count(standings, Phase.ROLLED_BACK),
-                count(standings, Phase.SKIPPED));
+                progressList.size(),
+                countInPhase(progressList, Phase.NOT_STARTED),
+                progressList.stream().filter(progress -> progress.planProblem().isPresent()).count(),
+                countInPhase(progressList, Phase.MOVING),
+                progressList.stream().filter(ClusterProgress::needsAttention).count(),
+                countInPhase(progressList, Phase.SUCCEEDED),
+                countInPhase(progressList, Phase.ROLLED_BACK),
+                countInPhase(progressList, Phase.SKIPPED));
     }
 
-    private static long count(List<ClusterProgress> standings, Phase phase) {
-        return standings.stream().filter(one -> one.phase() == phase).count();
+    private static long countInPhase(List<ClusterProgress> progressList, Phase phase) {
+        return progressList.stream().filter(progress -> progress.phase() == phase).count();
     }
 
-    Optional<String> missing() {
+    Optional<String> describeMissingApprovals() {
         return notApproved == 0
                 ? Optional.empty()
                 : Optional.of(notApproved + " of " + clusters + " have no approved plan");

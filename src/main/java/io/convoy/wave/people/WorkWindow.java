@@ -16,9 +16,9 @@ public record WorkWindow(boolean open, Optional<Instant> changes) {
     static final WorkWindow ALWAYS = new WorkWindow(true, Optional.empty());
 
     static WorkWindow of(OpenTimes times, Instant now) {
-        Optional<Instant> closes = times.closesAt(now);
-        return closes.isPresent()
-                ? new WorkWindow(true, closes.filter(end -> !end.equals(Instant.MAX)))
-                : new WorkWindow(false, times.opensFor(Duration.ZERO, now));
+        Optional<Instant> closesAt = times.closesAt(now);
+        return closesAt.isPresent()
+                ? new WorkWindow(true, closesAt.filter(end -> !end.equals(Instant.MAX)))
+                : new WorkWindow(false, times.findNextOpening(Duration.ZERO, now));
     }
 }

@@ -29,15 +29,15 @@ class ChoiceRow {
 
     protected ChoiceRow() {}
 
-    ChoiceRow(ClusterName cluster, Choice choice) {
+    ChoiceRow(ClusterName cluster, SkipDecision decision) {
         this.cluster = cluster.value();
-        skips = choice.skips();
-        reason = choice.reason();
-        by = choice.by();
-        at = choice.at();
+        skips = decision.isSkipped();
+        reason = decision.reason();
+        by = decision.decidedBy();
+        at = decision.decidedAt();
     }
 
-    Choice choice() {
-        return new Choice(skips, reason, by, at);
+    SkipDecision toDecision() {
+        return new SkipDecision(skips, reason, by, at);
     }
 }

@@ -41,7 +41,7 @@ class HoldRow {
         setAt = hold.setAt();
     }
 
-    Hold hold() {
+    Hold toHold() {
         return new Hold(HoldScope.parse(scope), reason, Optional.ofNullable(until), setBy, setAt);
     }
 }

@@ -19,34 +19,34 @@ import java.util.List;
 public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRowSource {
 
     private final InstanceNotifier notifier;
-    private final AdmissionLocks fence;
+    private final AdmissionLocks admissionLocks;
 
-    HoldStore(InstanceNotifier notifier, AdmissionLocks fence) {
+    HoldStore(InstanceNotifier notifier, AdmissionLocks admissionLocks) {
         this.notifier = notifier;
-        this.fence = fence;
+        this.admissionLocks = admissionLocks;
     }
 
-    public List<Hold> all() {
-        return sifted().values();
+    public List<Hold> listHolds() {
+        return readAllRows().values();
     }
 
     @Override
     public List<Unreadable> findUnreadableRows() {
-        return sifted().unreadable();
+        return readAllRows().unreadable();
     }
 
-    private PartialReadResult<Hold> sifted() {
-        return PartialReadResult.readRows("hold", list("order by scope").stream(), row -> row.scope, HoldRow::hold);
+    private PartialReadResult<Hold> readAllRows() {
+        return PartialReadResult.readRows("hold", list("order by scope").stream(), row -> row.scope, HoldRow::toHold);
     }
 
     public void save(Hold hold) {
-        fence.lockRulesForWrite();
+        admissionLocks.lockRulesForWrite();
         getEntityManager().merge(new HoldRow(hold));
     }
 
     /** Removes the hold on a scope, and returns whether there was one. */
     public boolean remove(HoldScope scope) {
-        fence.lockRulesForWrite();
+        admissionLocks.lockRulesForWrite();
         notifier.notifyAdmissionDue();
         return delete("lower(scope) = ?1", scope.value()) > 0;
     }

@@ -11,10 +11,10 @@ import java.time.Instant;
 @Table(name = "program")
 class ProgramRow {
 
-    static final int ONLY = 1;
+    static final int SINGLETON_ID = 1;
 
     @Id
-    int id = ONLY;
+    int id = SINGLETON_ID;
 
     @Column
     String document;

@@ -6,9 +6,9 @@ import io.convoy.audit.UnreadableRowSource;
 import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.AdmissionLocks;
 import io.convoy.execution.triggers.InstanceNotifier;
-import io.convoy.program.decide.WaveStanding;
+import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>, UnreadableRowSource {
 
     private final InstanceNotifier notifier;
-    private final ProgramReading reading;
-    private final AdmissionLocks fence;
+    private final StoredProgramParser parser;
+    private final AdmissionLocks admissionLocks;
 
-    ProgramStore(InstanceNotifier notifier, ProgramReading reading, AdmissionLocks fence) {
+    ProgramStore(InstanceNotifier notifier, StoredProgramParser parser, AdmissionLocks admissionLocks) {
         this.notifier = notifier;
-        this.reading = reading;
-        this.fence = fence;
+        this.parser = parser;
+        this.admissionLocks = admissionLocks;
     }
 
     /**
@@ -43,24 +43,24 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
      *
      * @param version increases with every change; 0 before the first
      */
-    public record Versioned(long version, Program program) {}
+    public record StoredProgramVersion(long version, Program program) {}
 
-    public Program program() {
-        return versioned().program();
+    public Program readProgram() {
+        return readVersioned().program();
     }
 
-    public Versioned versioned() {
+    public StoredProgramVersion readVersioned() {
         return getEntityManager()
                 .createQuery("select version, document from ProgramRow", Object[].class)
                 .getResultStream()
                 .findFirst()
                 .map(row ->
-                        new Versioned((Long) row[0], reading.of((String) row[1]).program()))
-                .orElse(new Versioned(0, Program.EMPTY));
+                        new StoredProgramVersion((Long) row[0], parser.parseCached((String) row[1]).program()))
+                .orElse(new StoredProgramVersion(0, Program.EMPTY));
     }
 
     /** Returns the program's version, which increases with every change and is 0 before the first. */
-    public long version() {
+    public long readVersion() {
         return getEntityManager()
                 .createQuery("select version from ProgramRow", Long.class)
                 .getResultStream()
@@ -69,8 +69,8 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     }
 
     /** Prevents other transactions from admitting clusters or changing the program until this transaction ends. */
-    public void lock() {
-        if (findById(ProgramRow.ONLY, LockModeType.PESSIMISTIC_WRITE) == null) {
+    public void lockProgram() {
+        if (findById(ProgramRow.SINGLETON_ID, LockModeType.PESSIMISTIC_WRITE) == null) {
             // There is no row to lock yet. This table lock allows reads but stops others from inserting the first row.
             getEntityManager()
                     .createNativeQuery("lock table program in share row exclusive mode")
@@ -79,67 +79,67 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     }
 
     /** Like {@link #lockProgram}, but also blocks new holds, so that no run starts under a hold that is being set. */
-    public void lockToStart() {
-        lock();
-        fence.lockRulesForRead();
+    public void lockForAdmission() {
+        lockProgram();
+        admissionLocks.lockRulesForRead();
     }
 
-    public void save(Program program, String by, Instant now) {
-        ProgramRow row = findById(ProgramRow.ONLY, LockModeType.PESSIMISTIC_WRITE);
-        fence.lockRulesForWrite();
-        ProgramRow written = row == null ? new ProgramRow() : row;
-        written.document = ProgramForm.json(program);
-        written.version++;
-        written.changedAt = now;
-        written.changedBy = by;
+    public void saveProgram(Program program, String changedBy, Instant now) {
+        ProgramRow row = findById(ProgramRow.SINGLETON_ID, LockModeType.PESSIMISTIC_WRITE);
+        admissionLocks.lockRulesForWrite();
+        ProgramRow updatedRow = row == null ? new ProgramRow() : row;
+        updatedRow.document = ProgramSerializer.toJson(program);
+        updatedRow.version++;
+        updatedRow.changedAt = now;
+        updatedRow.changedBy = changedBy;
         if (row == null) {
-            persist(written);
+            persist(updatedRow);
         }
         notifier.notifyAdmissionDue();
     }
 
     /** Returns the stored status of each wave. Waves that were never started, paused or aborted are absent. */
-    public Map<String, WaveStanding> waves() {
-        Map<String, WaveStanding> standings = new TreeMap<>();
-        waveRows().values().forEach(wave -> standings.put(wave.getKey(), wave.getValue()));
-        return standings;
+    public Map<String, WaveControlState> readWaveStatuses() {
+        Map<String, WaveControlState> statuses = new TreeMap<>();
+        readWaveRows().values().forEach(wave -> statuses.put(wave.getKey(), wave.getValue()));
+        return statuses;
     }
 
     /** Reads the wave rows. A wave whose row is unreadable counts as not started, so it admits nothing. */
-    private PartialReadResult<Map.Entry<String, WaveStanding>> waveRows() {
+    private PartialReadResult<Map.Entry<String, WaveControlState>> readWaveRows() {
         return PartialReadResult.readRows(
                 "wave",
                 getEntityManager().createQuery("from WaveRow", WaveRow.class).getResultStream(),
                 row -> row.name,
-                row -> Map.entry(row.name, row.standing()));
+                row -> Map.entry(row.name, row.toStatus()));
     }
 
     /** Returns the unreadable parts of the program, the wave states and the skip decisions. */
     @Override
     public List<Unreadable> findUnreadableRows() {
-        Stream<Unreadable> program = getEntityManager()
+        Stream<Unreadable> programProblems = getEntityManager()
                 .createQuery("select document from ProgramRow", String.class)
                 .getResultStream()
-                .flatMap(document -> reading.of(document).unreadable().stream());
-        return Stream.of(program, waveRows().unreadable().stream(), choiceRows().unreadable().stream())
+                .flatMap(document -> parser.parseCached(document).unreadable().stream());
+        return Stream.of(programProblems, readWaveRows().unreadable().stream(), readSkipDecisionRows().unreadable().stream())
                 .flatMap(rows -> rows)
                 .toList();
     }
 
-    public void save(String wave, WaveStanding standing, String by, Instant now) {
-        getEntityManager().merge(new WaveRow(wave, standing, now, by));
+    public void saveWaveStatus(String wave, WaveControlState status, String changedBy, Instant now) {
+        getEntityManager().merge(new WaveRow(wave, status, now, changedBy));
         notifier.notifyAdmissionDue();
     }
 
     /** Returns who started a wave, or empty if the wave is not currently started. */
-    public Optional<String> starterOf(String wave) {
+    public Optional<String> findWaveStarter(String wave) {
         return Optional.ofNullable(getEntityManager().find(WaveRow.class, wave))
                 .filter(row -> row.state.equals(WaveState.STARTED.name()))
                 .map(row -> row.changedBy);
     }
 
     /** Deletes the states of removed waves, so that a later wave with the same name does not inherit them. */
-    public void forgetWavesBut(Set<String> names) {
+    public void deleteWavesExcept(Set<String> names) {
         getEntityManager()
                 .createQuery("from WaveRow", WaveRow.class)
                 .getResultStream()
@@ -148,24 +148,24 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .forEach(getEntityManager()::remove);
     }
 
-    public Map<ClusterName, Choice> choices() {
-        Map<ClusterName, Choice> choices = new TreeMap<>();
-        choiceRows().values().forEach(choice -> choices.put(choice.getKey(), choice.getValue()));
-        return choices;
+    public Map<ClusterName, SkipDecision> readSkipDecisions() {
+        Map<ClusterName, SkipDecision> decisions = new TreeMap<>();
+        readSkipDecisionRows().values().forEach(decision -> decisions.put(decision.getKey(), decision.getValue()));
+        return decisions;
     }
 
-    private PartialReadResult<Map.Entry<ClusterName, Choice>> choiceRows() {
+    private PartialReadResult<Map.Entry<ClusterName, SkipDecision>> readSkipDecisionRows() {
         return PartialReadResult.readRows(
                 "choice",
                 getEntityManager()
                         .createQuery("from ChoiceRow", ChoiceRow.class)
                         .getResultStream(),
                 row -> row.cluster,
-                row -> Map.entry(new ClusterName(row.cluster), row.choice()));
+                row -> Map.entry(new ClusterName(row.cluster), row.toDecision()));
     }
 
-    public void save(ClusterName cluster, Choice choice) {
-        getEntityManager().merge(new ChoiceRow(cluster, choice));
+    public void saveSkipDecision(ClusterName cluster, SkipDecision decision) {
+        getEntityManager().merge(new ChoiceRow(cluster, decision));
         notifier.notifyAdmissionDue();
     }
 }

@@ -1,7 +1,7 @@
 package io.convoy.wave.store;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.WaveStanding;
+import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.decide.WaveState;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -41,30 +41,30 @@ class WaveRow {
 
     protected WaveRow() {}
 
-    WaveRow(String name, WaveStanding standing, Instant changedAt, String changedBy) {
+    WaveRow(String name, WaveControlState status, Instant changedAt, String changedBy) {
         this.name = name;
-        state = standing.state().name();
-        failuresBorne = standing.failuresBorne();
+        state = status.state().name();
+        failuresBorne = status.acknowledgedFailures();
         this.changedAt = changedAt;
         this.changedBy = changedBy;
-        members = standing.members().map(WaveRow::text).orElse(null);
+        members = status.members().map(WaveRow::joinNames).orElse(null);
     }
 
-    private static String text(Set<ClusterName> names) {
+    private static String joinNames(Set<ClusterName> names) {
         return names.stream().map(ClusterName::value).sorted().collect(Collectors.joining(" "));
     }
 
-    private static Set<ClusterName> names(String text) {
+    private static Set<ClusterName> parseNames(String text) {
         return Stream.of(text.split(" "))
                 .filter(name -> !name.isEmpty())
                 .map(ClusterName::new)
                 .collect(Collectors.toSet());
     }
 
-    WaveStanding standing() {
-        return new WaveStanding(
+    WaveControlState toStatus() {
+        return new WaveControlState(
                 WaveState.valueOf(state),
                 failuresBorne,
-                Optional.ofNullable(members).map(WaveRow::names));
+                Optional.ofNullable(members).map(WaveRow::parseNames));
     }
 }

@@ -34,29 +34,29 @@ public record CalendarEntry(
         END("Move ends"),
         MOVED("Moved");
 
-        private final String words;
+        private final String label;
 
-        Kind(String words) {
-            this.words = words;
+        Kind(String label) {
+            this.label = label;
         }
 
         public String words() {
-            return words;
+            return label;
         }
     }
 
-    private static final Duration MOMENT = Duration.ofMinutes(30);
+    private static final Duration MILESTONE_DURATION = Duration.ofMinutes(30);
 
     /** Returns the entries that overlap a time range, ordered by their start. */
-    public static List<CalendarEntry> of(Timeline timeline, Span view) {
+    public static List<CalendarEntry> listInRange(Timeline timeline, Span range) {
         List<CalendarEntry> entries = new ArrayList<>();
-        timeline.freezes().forEach(lane -> entries.addAll(of(Kind.FREEZE, lane)));
-        timeline.windows().forEach(lane -> entries.addAll(of(Kind.WINDOW, lane)));
-        timeline.holds().forEach(hold -> entries.add(of(hold, view)));
-        timeline.clusters().flatMap(CalendarEntry::of).forEach(entries::add);
+        timeline.freezes().forEach(lane -> entries.addAll(fromLane(Kind.FREEZE, lane)));
+        timeline.windows().forEach(lane -> entries.addAll(fromLane(Kind.WINDOW, lane)));
+        timeline.holds().forEach(hold -> entries.add(fromHold(hold, range)));
+        timeline.clusters().flatMap(CalendarEntry::fromCluster).forEach(entries::add);
         return entries.stream()
-                .filter(entry -> entry.span().from().isBefore(view.to())
-                        && entry.span().to().isAfter(view.from()))
+                .filter(entry -> entry.span().from().isBefore(range.to())
+                        && entry.span().to().isAfter(range.from()))
                 .sorted(Comparator.comparing(
                                 (CalendarEntry entry) -> entry.span().from())
                         .thenComparing(CalendarEntry::kind)
@@ -64,7 +64,7 @@ public record CalendarEntry(
                 .toList();
     }
 
-    private static List<CalendarEntry> of(Kind kind, Lane lane) {
+    private static List<CalendarEntry> fromLane(Kind kind, Lane lane) {
         return lane.spans().stream()
                 .map(span -> new CalendarEntry(
                         kind,
@@ -76,8 +76,8 @@ public record CalendarEntry(
                 .toList();
     }
 
-    private static CalendarEntry of(Hold hold, Span view) {
-        Instant end = hold.until().orElse(view.to());
+    private static CalendarEntry fromHold(Hold hold, Span range) {
+        Instant end = hold.until().orElse(range.to());
         return new CalendarEntry(
                 Kind.HOLD,
                 hold.scope().value(),
@@ -85,32 +85,32 @@ public record CalendarEntry(
                 Optional.empty(),
                 new Span(
                         hold.setAt(),
-                        end.isAfter(hold.setAt()) ? end : hold.setAt().plus(MOMENT)),
+                        end.isAfter(hold.setAt()) ? end : hold.setAt().plus(MILESTONE_DURATION)),
                 hold.reason());
     }
 
-    private static Stream<CalendarEntry> of(Bar bar) {
+    private static Stream<CalendarEntry> fromCluster(Bar bar) {
         if (bar.progress() == Progress.MOVED) {
-            return bar.end().likely().stream().map(end -> moment(Kind.MOVED, bar, end));
+            return bar.end().likely().stream().map(end -> milestone(Kind.MOVED, bar, end));
         }
         Optional<Instant> start = bar.progress() == Progress.EXPECTED ? bar.start() : Optional.empty();
         return Stream.of(
-                        start.map(at -> moment(Kind.START, bar, at)),
-                        bar.cutover().map(at -> moment(Kind.CUTOVER, bar, at)),
-                        bar.noReturn().map(at -> moment(Kind.NO_RETURN, bar, at)),
+                        start.map(at -> milestone(Kind.START, bar, at)),
+                        bar.cutover().map(at -> milestone(Kind.CUTOVER, bar, at)),
+                        bar.noReturn().map(at -> milestone(Kind.NO_RETURN, bar, at)),
                         bar.progress() == Progress.ROLLED_BACK
                                 ? Optional.<CalendarEntry>empty()
-                                : bar.end().likely().map(at -> moment(Kind.END, bar, at)))
+                                : bar.end().likely().map(at -> milestone(Kind.END, bar, at)))
                 .flatMap(Optional::stream);
     }
 
-    private static CalendarEntry moment(Kind kind, Bar bar, Instant at) {
+    private static CalendarEntry milestone(Kind kind, Bar bar, Instant at) {
         return new CalendarEntry(
                 kind,
                 bar.cluster().value(),
                 Optional.of(bar.cluster()),
                 Optional.empty(),
-                new Span(at, at.plus(MOMENT)),
+                new Span(at, at.plus(MILESTONE_DURATION)),
                 kind == Kind.MOVED ? "" : "Expected, if every step takes what it should");
     }
 }

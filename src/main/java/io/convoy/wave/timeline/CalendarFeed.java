@@ -16,12 +16,12 @@ import java.util.Locale;
 @SuppressWarnings("JavaUtilDate") // The API of biweekly takes java.util.Date.
 public final class CalendarFeed {
 
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     private CalendarFeed() {}
 
-    public static String of(List<CalendarEntry> entries, Instant now) {
+    public static String render(List<CalendarEntry> entries, Instant now) {
         ICalendar calendar = new ICalendar();
         calendar.setProductId("-//Convoy//Program//EN");
         calendar.addExperimentalProperty("X-WR-CALNAME", "Convoy");
@@ -33,12 +33,12 @@ public final class CalendarFeed {
     }
 
     private static VEvent toEvent(CalendarEntry entry, Instant now) {
-        String occasion = entry.cluster().isPresent()
+        String uidSuffix = entry.cluster().isPresent()
                 ? ""
-                : "-" + TIME.format(entry.span().from());
+                : "-" + TIME_FORMAT.format(entry.span().from());
         VEvent event = new VEvent();
         event.setUid(
-                sanitize(entry.kind().name().toLowerCase(Locale.ROOT) + "-" + entry.name() + occasion) + "@convoy");
+                sanitize(entry.kind().name().toLowerCase(Locale.ROOT) + "-" + entry.name() + uidSuffix) + "@convoy");
         event.setDateTimeStamp(Date.from(now));
         event.setDateStart(Date.from(entry.span().from()));
         event.setDateEnd(Date.from(entry.span().to()));
@@ -53,7 +53,7 @@ public final class CalendarFeed {
     }
 
     /** Replaces control characters, which iCalendar forbids and biweekly passes through. The library escapes line feeds. */
-    private static String sanitize(String text) {
-        return text.replaceAll("\\R", "\n").replaceAll("[\\p{Cntrl}&&[^\\n]]", " ");
+    private static String sanitize(String output) {
+        return output.replaceAll("\\R", "\n").replaceAll("[\\p{Cntrl}&&[^\\n]]", " ");
     }
 }

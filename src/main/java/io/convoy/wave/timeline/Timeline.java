@@ -55,7 +55,7 @@ public record Timeline(
 
         public static final Outcome UNKNOWN = new Outcome(Optional.empty(), Optional.empty());
 
-        static Outcome at(Instant instant) {
+        static Outcome exactlyAt(Instant instant) {
             return new Outcome(Optional.of(instant), Optional.of(instant));
         }
     }
@@ -72,8 +72,8 @@ public record Timeline(
             return clusters.stream().flatMap(bar -> bar.start().stream()).min(Instant::compareTo);
         }
 
-        public long count(Predicate<Progress> which) {
-            return clusters.stream().filter(bar -> which.test(bar.progress())).count();
+        public long count(Predicate<Progress> condition) {
+            return clusters.stream().filter(bar -> condition.test(bar.progress())).count();
         }
 
         public boolean isOver() {
@@ -128,7 +128,7 @@ public record Timeline(
     }
 
     /** Returns the range from the first start to the latest end. It always includes the next 24 hours. */
-    public Span whole() {
+    public Span fullRange() {
         Instant from = Stream.concat(Stream.of(now), waves.stream().flatMap(wave -> wave.start().stream()))
                 .min(Instant::compareTo)
                 .orElse(now);

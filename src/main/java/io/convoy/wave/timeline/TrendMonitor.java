@@ -13,16 +13,16 @@ import java.time.Duration;
 @ApplicationScoped
 class TrendMonitor {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(20);
 
-    private final Trends trends;
-    private final Timelines timelines;
+    private final TrendStore trendStore;
+    private final TimelineService timelines;
     private final ProgramProgress progress;
     private final WaveReports reports;
     private final Clock clock;
 
-    TrendMonitor(Trends trends, Timelines timelines, ProgramProgress progress, WaveReports reports, Clock clock) {
-        this.trends = trends;
+    TrendMonitor(TrendStore trendStore, TimelineService timelines, ProgramProgress progress, WaveReports reports, Clock clock) {
+        this.trendStore = trendStore;
         this.timelines = timelines;
         this.progress = progress;
         this.reports = reports;
@@ -34,10 +34,10 @@ class TrendMonitor {
             every = "10m",
             delayed = "10m",
             concurrentExecution = ConcurrentExecution.SKIP)
-    void note() {
+    void recordSample() {
         // Skip an empty program. It ends immediately, so the first real forecast would appear to be months late.
-        if (QuarkusTransaction.requiringNew().call(reports::roster).size() > 0) {
-            trends.note(clock.instant(), timelines.end(PATIENCE).likely(), progress.limits());
+        if (QuarkusTransaction.requiringNew().call(reports::currentRoster).size() > 0) {
+            trendStore.recordSample(clock.instant(), timelines.forecastEnd(FORECAST_TIMEOUT).likely(), progress.listLimitUsage());
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.convoy.wave.timeline;
 
 import io.convoy.program.form.LineChange;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
-import io.convoy.simulation.forecast.Percentiles;
-import io.convoy.wave.people.Prospect;
+import io.convoy.simulation.forecast.TimePercentiles;
+import io.convoy.wave.people.ForecastSnapshot;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import java.time.Duration;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ public record Trial(
         List<LineChange> changes, Shift end, List<Shift> waves, List<Shift> clusters, Map<String, String> never) {
 
     /** Smaller shifts are simulation noise. */
-    private static final Duration LEAST = Duration.ofHours(1);
+    private static final Duration MIN_SIGNIFICANT_SHIFT = Duration.ofHours(1);
 
     /**
      * The end of a program, wave or cluster before ({@code now}) and after ({@code then}) the change. An end is unknown
@@ -40,12 +40,12 @@ public record Trial(
             return now.likely().flatMap(before -> then.likely().map(after -> Duration.between(before, after)));
         }
 
-        boolean isNoticed() {
-            return later().map(shift -> shift.abs().compareTo(LEAST) >= 0)
+        boolean isSignificant() {
+            return later().map(shift -> shift.abs().compareTo(MIN_SIGNIFICANT_SHIFT) >= 0)
                     .orElse(now.likely().isPresent() != then.likely().isPresent());
         }
 
-        private Duration size() {
+        private Duration magnitude() {
             return later().map(Duration::abs).orElse(Duration.ofSeconds(Long.MAX_VALUE));
         }
     }
@@ -57,33 +57,33 @@ public record Trial(
         never = Map.copyOf(never);
     }
 
-    static Trial of(Prospect now, Prospect then) {
+    static Trial compare(ForecastSnapshot current, ForecastSnapshot proposed) {
         return new Trial(
-                changes(now.roster().program(), then.roster().program()),
+                diffPrograms(current.roster().program(), proposed.roster().program()),
                 new Shift(
                         "program",
-                        TimelineDraft.outcome(now.forecast().end()),
-                        TimelineDraft.outcome(then.forecast().end())),
-                shifts(now.forecast().waves(), then.forecast().waves()),
-                shifts(now.forecast().ends(), then.forecast().ends()).stream()
-                        .filter(Shift::isNoticed)
-                        .sorted(Comparator.comparing(Shift::size).reversed().thenComparing(Shift::name))
+                        TimelineBuilder.toOutcome(current.forecast().end()),
+                        TimelineBuilder.toOutcome(proposed.forecast().end())),
+                compareEnds(current.forecast().waves(), proposed.forecast().waves()),
+                compareEnds(current.forecast().ends(), proposed.forecast().ends()).stream()
+                        .filter(Shift::isSignificant)
+                        .sorted(Comparator.comparing(Shift::magnitude).reversed().thenComparing(Shift::name))
                         .toList(),
-                then.expected().left());
+                proposed.expectedSchedule().unfinishedReasons());
     }
 
-    static List<LineChange> changes(Program now, Program then) {
-        return LineChange.near(LineChange.between(ProgramForm.yaml(now), ProgramForm.yaml(then)), 2);
+    static List<LineChange> diffPrograms(Program current, Program proposed) {
+        return LineChange.keepChangesWithContext(LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);
     }
 
-    private static <K> List<Shift> shifts(Map<K, Percentiles> now, Map<K, Percentiles> then) {
-        Set<K> names = new LinkedHashSet<>(now.keySet());
-        names.addAll(then.keySet());
+    private static <K> List<Shift> compareEnds(Map<K, TimePercentiles> current, Map<K, TimePercentiles> proposed) {
+        Set<K> names = new LinkedHashSet<>(current.keySet());
+        names.addAll(proposed.keySet());
         return names.stream()
                 .map(name -> new Shift(
                         String.valueOf(name),
-                        TimelineDraft.outcome(now.get(name)),
-                        TimelineDraft.outcome(then.get(name))))
+                        TimelineBuilder.toOutcome(current.get(name)),
+                        TimelineBuilder.toOutcome(proposed.get(name))))
                 .toList();
     }
 

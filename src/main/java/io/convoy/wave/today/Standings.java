@@ -18,11 +18,11 @@ public record Standings(long clusters, long moved, long moving, long trouble, lo
         long trouble = members.stream().filter(ClusterProgress::needsAttention).count();
         return new Standings(
                 members.size(),
-                count(members, Phase.SUCCEEDED),
-                count(members, Phase.MOVING) - trouble,
+                countInPhase(members, Phase.SUCCEEDED),
+                countInPhase(members, Phase.MOVING) - trouble,
                 trouble,
-                count(members, Phase.NOT_STARTED),
-                count(members, Phase.ROLLED_BACK) + count(members, Phase.SKIPPED));
+                countInPhase(members, Phase.NOT_STARTED),
+                countInPhase(members, Phase.ROLLED_BACK) + countInPhase(members, Phase.SKIPPED));
     }
 
     /** Returns the number of clusters that have not finished. */
@@ -30,7 +30,7 @@ public record Standings(long clusters, long moved, long moving, long trouble, lo
         return moving + trouble + waiting;
     }
 
-    private static long count(Collection<ClusterProgress> members, Phase phase) {
-        return members.stream().filter(one -> one.phase() == phase).count();
+    private static long countInPhase(Collection<ClusterProgress> members, Phase phase) {
+        return members.stream().filter(progress -> progress.phase() == phase).count();
     }
 }

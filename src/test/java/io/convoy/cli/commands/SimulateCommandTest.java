@@ -2,7 +2,7 @@ package io.convoy.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -52,7 +52,7 @@ class SimulateCommandTest {
     void whatItProposesIsAProgram() {
         assertThat(simulate("--propose")).isZero();
 
-        Program proposed = ProgramForm.read(out.toString());
+        Program proposed = ProgramSerializer.parse(out.toString());
 
         assertThat(proposed.waves()).extracting(wave -> wave.name()).startsWith("pilots", "wave-1");
     }

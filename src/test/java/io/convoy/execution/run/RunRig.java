@@ -140,7 +140,7 @@ public final class RunRig {
     public void end() {
         HistoryCheck check = new HistoryCheck();
         entries().forEach(check::add);
-        assertThat(check.report(clock.instant()).violations())
+        assertThat(check.createReport(clock.instant()).violations())
                 .filteredOn(violation -> !violation.rule().equals("admitted"))
                 .isEmpty();
         clock.reset();

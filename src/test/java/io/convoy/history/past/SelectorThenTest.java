@@ -12,25 +12,25 @@ class SelectorThenTest {
     @Test
     @Timeout(120)
     void manyStarsCostNothing() {
-        SubjectThen subject = named("a".repeat(63));
+        RecordedClusterAttributes subject = named("a".repeat(63));
 
-        assertThat(SelectorThen.read("name=" + "*a".repeat(30) + "*b").admits(subject))
+        assertThat(RecordedSelector.parse("name=" + "*a".repeat(30) + "*b").matches(subject))
                 .isFalse();
-        assertThat(SelectorThen.read("name=" + "*a".repeat(30) + "*").admits(subject))
+        assertThat(RecordedSelector.parse("name=" + "*a".repeat(30) + "*").matches(subject))
                 .isTrue();
     }
 
     @Test
     void aStarStandsForAnything() {
         for (String pattern : List.of("orders*", "*", "o*r*s", "orders", "*de*", "ord*rs")) {
-            assertThat(SelectorThen.read("name=" + pattern).admits(named("orders")))
+            assertThat(RecordedSelector.parse("name=" + pattern).matches(named("orders")))
                     .as(pattern)
                     .isTrue();
         }
-        assertThat(SelectorThen.read("name=order*ers").admits(named("orders"))).isFalse();
+        assertThat(RecordedSelector.parse("name=order*ers").matches(named("orders"))).isFalse();
     }
 
-    private static SubjectThen named(String name) {
-        return new SubjectThen(name, 1, 1, Map.of());
+    private static RecordedClusterAttributes named(String name) {
+        return new RecordedClusterAttributes(name, 1, 1, Map.of());
     }
 }

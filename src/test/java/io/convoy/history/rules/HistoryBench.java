@@ -35,7 +35,7 @@ class HistoryBench {
             entries += story.size();
             took += check(check, story);
         }
-        HistoryReport report = check.report(Instant.MAX);
+        HistoryReport report = check.createReport(Instant.MAX);
 
         assertThat(report.violations()).isEmpty();
         System.out.printf(

@@ -42,7 +42,7 @@ class HistoryCheckTest {
         HistoryReport report = story.check();
 
         assertThat(report.violations()).isEmpty();
-        assertThat(report.clean()).isTrue();
+        assertThat(report.isClean()).isTrue();
         assertThat(List.of(report.starts(), report.steps(), report.leases())).containsExactly(3L, 5L, 1L);
     }
 
@@ -52,7 +52,7 @@ class HistoryCheckTest {
         HistoryReport report = story.check();
 
         assertThat(report.violations()).extracting(Violation::rule).containsOnly(rule);
-        assertThat(report.violations()).extracting(Violation::sentence).anyMatch(said -> said.contains(words));
+        assertThat(report.violations()).extracting(Violation::describe).anyMatch(said -> said.contains(words));
     }
 
     /** The same stories with what makes them right. */

@@ -143,7 +143,7 @@ final class Story {
     HistoryReport check() {
         HistoryCheck check = new HistoryCheck();
         entries.forEach(check::add);
-        return check.report(now.plus(Duration.ofHours(1)));
+        return check.createReport(now.plus(Duration.ofHours(1)));
     }
 
     static String run(String cluster) {

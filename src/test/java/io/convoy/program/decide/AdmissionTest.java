@@ -12,11 +12,11 @@ import static io.convoy.program.decide.Programs.wave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Limits;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,19 +27,19 @@ class AdmissionTest {
 
     @Test
     void startsNoMoreThanTheLimitLetsCountingThoseThatMove() {
-        Roster roster =
+        ProgramRoster roster =
                 roster("limits: {clusters: 2}\nwaves: [{name: pilot, clusters: [a, b, c]}]", clusters("a", "b", "c"));
 
-        List<Decision> decisions = Admission.decide(roster, situation(roster, Map.of("a", moving())));
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moving())));
 
         assertThat(starts(decisions)).containsExactly("b");
-        assertThat(keeper("c", decisions).words())
+        assertThat(keeper("c", decisions).description())
                 .isEqualTo("The limit of 2 clusters at once is reached (2 used, 1 wanted)");
     }
 
     @Test
     void howMuchOfEachLimitIsTakenCanBeRead() {
-        Roster roster =
+        ProgramRoster roster =
                 roster("limits: {clusters: 2}\nwaves: [{name: pilot, clusters: [a, b, c]}]", clusters("a", "b", "c"));
 
         assertThat(LimitUse.of(roster, situation(roster, Map.of("a", moving()))))
@@ -50,7 +50,7 @@ class AdmissionTest {
 
     @Test
     void aLimitOfARegionLeavesRoomForOthers() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 """
                 limits: {clusters: 5, rules: [{by: region, clusters: 1}]}
                 waves: [{name: all, select: ""}]
@@ -60,147 +60,147 @@ class AdmissionTest {
                         cluster("b", Map.of(Dimension.REGION, "aws/one")),
                         cluster("c", Map.of(Dimension.REGION, "aws/two"))));
 
-        List<Decision> decisions = Admission.decide(roster, situation(roster, Map.of()));
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
         assertThat(starts(decisions)).containsExactly("a", "c");
-        assertThat(keeper("b", decisions).words())
+        assertThat(keeper("b", decisions).description())
                 .isEqualTo("The limit of 1 cluster at once in region aws/one is reached (1 used, 1 wanted)");
     }
 
     @Test
     void nodesAreCountedAsWellAsClusters() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 "limits: {rules: [{by: fleet, nodes: 7}]}\nwaves: [{name: all, select: ''}]", clusters("a", "b", "c"));
 
-        assertThat(starts(Admission.decide(roster, situation(roster, Map.of()))))
+        assertThat(starts(ClusterAdmission.decideAll(roster, situation(roster, Map.of()))))
                 .containsExactly("a", "b");
     }
 
     @Test
     void aClusterThatAloneIsMoreThanALimitIsToldSo() {
-        Roster roster =
+        ProgramRoster roster =
                 roster("limits: {rules: [{by: fleet, nodes: 2}]}\nwaves: [{name: all, select: ''}]", clusters("a"));
 
-        assertThat(keeper("a", Admission.decide(roster, situation(roster, Map.of())))
+        assertThat(keeper("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())))
                         .kind())
                 .isEqualTo("OVER_LIMIT");
     }
 
     @Test
     void aProgramIsWrittenWithoutRounding() {
-        Program program = ProgramForm.read("limits: {rules: [{by: link, bytesPerSecond: 1040MiB}]}");
+        Program program = ProgramSerializer.parse("limits: {rules: [{by: link, bytesPerSecond: 1040MiB}]}");
 
-        assertThat(ProgramForm.read(ProgramForm.json(program))).isEqualTo(program);
-        assertThat(ProgramForm.read(ProgramForm.yaml(program))).isEqualTo(program);
+        assertThat(ProgramSerializer.parse(ProgramSerializer.toJson(program))).isEqualTo(program);
+        assertThat(ProgramSerializer.parse(ProgramSerializer.toYaml(program))).isEqualTo(program);
     }
 
     @Test
     void twoLimitsThatSayTheSameAreCountedOnce() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 "limits: {clusters: 2, onCall: {people: 1, clustersEach: 2}}\nwaves: [{name: all, select: ''}]",
                 clusters("a", "b", "c"));
 
-        assertThat(starts(Admission.decide(roster, situation(roster, Map.of()))))
+        assertThat(starts(ClusterAdmission.decideAll(roster, situation(roster, Map.of()))))
                 .containsExactly("a", "b");
     }
 
     @Test
     void aPausedWaveStartsNothing() {
-        Roster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
-        Situation paused = new Situation(
-                situation(roster, Map.of()).standings(),
-                Map.of("pilot", new WaveStanding(WaveState.PAUSED, 0)),
+        ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
+        ProgramSituation paused = new ProgramSituation(
+                situation(roster, Map.of()).clusterProgress(),
+                Map.of("pilot", new WaveControlState(WaveState.PAUSED, 0)),
                 List.of(),
                 NOON);
 
-        assertThat(keeper("a", Admission.decide(roster, paused)).words())
+        assertThat(keeper("a", ClusterAdmission.decideAll(roster, paused)).description())
                 .isEqualTo("Its wave pilot is PAUSED: ./convoy wave resume pilot");
     }
 
     @Test
     void aHoldKeepsItsScopeStillAndSaysUntilWhen() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 "waves: [{name: pilot, clusters: [a]}]",
                 List.of(cluster("a", Map.of(Dimension.REGION, "aws/us-east-1"))));
         Hold hold = new Hold(
                 HoldScope.parse("region:aws/us-east-1"), "incident", Optional.of(NOON.plusSeconds(60)), "ada", NOON);
 
-        WithholdReason keeper = keeper("a", Admission.decide(roster, situation(roster, Map.of(), hold)));
+        WithholdReason keeper = keeper("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold)));
 
-        assertThat(keeper.words()).isEqualTo("Held (region:aws/us-east-1) by ada: incident");
-        assertThat(keeper.release()).contains(NOON.plusSeconds(60));
+        assertThat(keeper.description()).isEqualTo("Held (region:aws/us-east-1) by ada: incident");
+        assertThat(keeper.releaseTime()).contains(NOON.plusSeconds(60));
     }
 
     @Test
     void aHoldThatHasExpiredKeepsNothing() {
-        Roster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
+        ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
         Hold hold = new Hold(HoldScope.parse("program"), "lunch", Optional.of(NOON), "ada", NOON.minusSeconds(60));
 
-        assertThat(starts(Admission.decide(roster, situation(roster, Map.of(), hold))))
+        assertThat(starts(ClusterAdmission.decideAll(roster, situation(roster, Map.of(), hold))))
                 .containsExactly("a");
     }
 
     @Test
     void aClusterWhoseRunHasEndedIsNotDecidedUpon() {
-        Roster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
+        ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
 
-        assertThat(Admission.decide(roster, situation(roster, Map.of("a", moved(NOON)))))
+        assertThat(ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON)))))
                 .isEmpty();
     }
 
     @Test
     void aClusterWithoutAnApprovedPlanSaysSo() {
-        Roster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
-        Situation unapproved = situation(roster, Map.of("a", ClusterProgress.waiting(Optional.of("No approved plan"))));
+        ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a]}]", clusters("a"));
+        ProgramSituation unapproved = situation(roster, Map.of("a", ClusterProgress.notStarted(Optional.of("No approved plan"))));
 
-        assertThat(keeper("a", Admission.decide(roster, unapproved)).words()).isEqualTo("No approved plan");
+        assertThat(keeper("a", ClusterAdmission.decideAll(roster, unapproved)).description()).isEqualTo("No approved plan");
     }
 
     @Test
     void aClusterThatSoaksStillCounts() {
-        Roster roster = roster("waves: [{name: pilot, clusters: [a, b], clusterSoak: PT1H}]", clusters("a", "b"));
+        ProgramRoster roster = roster("waves: [{name: pilot, clusters: [a, b], clusterSoak: PT1H}]", clusters("a", "b"));
 
         WithholdReason keeper =
-                keeper("b", Admission.decide(roster, situation(roster, Map.of("a", moved(NOON.minusSeconds(60))))));
+                keeper("b", ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON.minusSeconds(60))))));
 
         assertThat(keeper.kind()).isEqualTo("AT_LIMIT");
-        assertThat(keeper.release()).contains(NOON.minusSeconds(60).plus(Duration.ofHours(1)));
+        assertThat(keeper.releaseTime()).contains(NOON.minusSeconds(60).plus(Duration.ofHours(1)));
     }
 
     @Test
     void theRestOfAWaveWaitsForItsPilots() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 "limits: {clusters: 9}\nwaves: [{name: one, clusters: [a, b, c], pilots: 1}]", clusters("a", "b", "c"));
 
-        List<Decision> decisions = Admission.decide(roster, situation(roster, Map.of()));
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
         assertThat(starts(decisions)).containsExactly("a");
-        assertThat(keeper("c", decisions).words()).isEqualTo("1 of the 1 pilots of wave one have not moved yet");
+        assertThat(keeper("c", decisions).description()).isEqualTo("1 of the 1 pilots of wave one have not moved yet");
     }
 
     @Test
     void aWaveWaitsForTheOneBeforeItAndForItsSoak() {
-        Roster roster = roster("""
+        ProgramRoster roster = roster("""
                 limits: {clusters: 9}
                 waves:
                   - {name: one, clusters: [a], soak: P1D}
                   - {name: two, clusters: [b], after: [one]}
                 """, clusters("a", "b"));
 
-        List<Decision> before = Admission.decide(roster, situation(roster, Map.of("a", moving())));
-        List<Decision> soaking = Admission.decide(roster, situation(roster, Map.of("a", moved(NOON))));
-        List<Decision> after =
-                Admission.decide(roster, situation(roster, Map.of("a", moved(NOON.minus(Duration.ofDays(1))))));
+        List<AdmissionDecision> before = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moving())));
+        List<AdmissionDecision> soaking = ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON))));
+        List<AdmissionDecision> after =
+                ClusterAdmission.decideAll(roster, situation(roster, Map.of("a", moved(NOON.minus(Duration.ofDays(1))))));
 
         assertThat(keeper("b", before).kind()).isEqualTo("WAVE_AFTER");
-        assertThat(keeper("b", soaking).release()).contains(NOON.plus(Duration.ofDays(1)));
+        assertThat(keeper("b", soaking).releaseTime()).contains(NOON.plus(Duration.ofDays(1)));
         assertThat(starts(after)).containsExactly("b");
     }
 
     @Test
     void aClusterWaitsForThoseThatShareItsApplication() {
-        Dimension app = Dimension.label("app");
-        Roster roster = roster(
+        Dimension app = Dimension.ofLabel("app");
+        ProgramRoster roster = roster(
                 """
                 limits: {clusters: 9}
                 waves: [{name: all, select: ""}]
@@ -211,100 +211,100 @@ class AdmissionTest {
                         cluster("b", Map.of(Dimension.KIND, "cassandra", app, "blog")),
                         cluster("c", Map.of(Dimension.KIND, "kafka", app, "shop"))));
 
-        List<Decision> decisions = Admission.decide(roster, situation(roster, Map.of()));
+        List<AdmissionDecision> decisions = ClusterAdmission.decideAll(roster, situation(roster, Map.of()));
 
         assertThat(starts(decisions)).containsExactly("b", "c");
-        assertThat(keeper("a", decisions).words()).isEqualTo("It comes after c, which has not started");
+        assertThat(keeper("a", decisions).description()).isEqualTo("It comes after c, which has not started");
     }
 
     @Test
     void tooManyFailuresStartNothingMoreUntilSomebodyBearsThem() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 "limits: {clusters: 9}\nwaves: [{name: one, clusters: [a, b], failures: {count: 0}}]",
                 clusters("a", "b"));
-        Situation failed = situation(roster, Map.of("a", ClusterProgress.of(Phase.ROLLED_BACK, NOON)));
-        Situation borne = new Situation(
-                failed.standings(), Map.of("one", new WaveStanding(WaveState.STARTED, 1)), List.of(), NOON);
+        ProgramSituation failed = situation(roster, Map.of("a", ClusterProgress.of(Phase.ROLLED_BACK, NOON)));
+        ProgramSituation borne = new ProgramSituation(
+                failed.clusterProgress(), Map.of("one", new WaveControlState(WaveState.STARTED, 1)), List.of(), NOON);
 
-        assertThat(keeper("b", Admission.decide(roster, failed)).kind()).isEqualTo("TOO_MANY_FAILURES");
-        assertThat(Thresholds.breached(roster, failed)).hasSize(1);
-        assertThat(starts(Admission.decide(roster, borne))).containsExactly("b");
-        assertThat(Thresholds.breached(roster, borne)).isEmpty();
+        assertThat(keeper("b", ClusterAdmission.decideAll(roster, failed)).kind()).isEqualTo("TOO_MANY_FAILURES");
+        assertThat(FailureThresholds.findBreaches(roster, failed)).hasSize(1);
+        assertThat(starts(ClusterAdmission.decideAll(roster, borne))).containsExactly("b");
+        assertThat(FailureThresholds.findBreaches(roster, borne)).isEmpty();
     }
 
     @Test
     void outsideItsWindowAClusterWaitsForTheNextOne() {
-        Roster roster = roster("""
+        ProgramRoster roster = roster("""
                 windows: [{name: nights, timeZone: Europe/Berlin, from: "22:00", to: "04:00"}]
                 waves: [{name: one, clusters: [a]}]
                 """, clusters("a"));
 
-        WithholdReason keeper = keeper("a", Admission.decide(roster, situation(roster, Map.of())));
+        WithholdReason keeper = keeper("a", ClusterAdmission.decideAll(roster, situation(roster, Map.of())));
 
         assertThat(keeper.kind()).isEqualTo("CLOSED");
-        assertThat(keeper.release()).contains(java.time.Instant.parse("2026-11-20T21:00:00Z"));
+        assertThat(keeper.releaseTime()).contains(java.time.Instant.parse("2026-11-20T21:00:00Z"));
     }
 
     @Test
     void clustersThatWaitForEachOtherAreARing() {
-        Roster roster = roster("""
+        ProgramRoster roster = roster("""
                 waves: [{name: one, clusters: [a, b]}]
                 dependencies: [{clusters: name=a, after: name=b}, {clusters: name=b, after: name=a}]
                 """, clusters("a", "b"));
 
-        assertThat(roster.ring()).containsExactlyInAnyOrder(new ClusterName("a"), new ClusterName("b"));
+        assertThat(roster.findDependencyCycle()).containsExactlyInAnyOrder(new ClusterName("a"), new ClusterName("b"));
     }
 
     @Test
     void aClusterThatWaitsForOneOfALaterWaveIsInARing() {
-        Roster roster = roster("""
+        ProgramRoster roster = roster("""
                 waves: [{name: one, clusters: [a]}, {name: two, clusters: [b], after: [one]}]
                 dependencies: [{clusters: name=a, after: name=b}]
                 """, clusters("a", "b"));
 
-        assertThat(roster.ring()).containsExactlyInAnyOrder(new ClusterName("a"), new ClusterName("b"));
+        assertThat(roster.findDependencyCycle()).containsExactlyInAnyOrder(new ClusterName("a"), new ClusterName("b"));
     }
 
     @Test
     void aClusterThatHasBegunToPassItsPointOfNoReturnIsNotCountedTwice() {
-        Roster roster = roster(
+        ProgramRoster roster = roster(
                 "limits: {clusters: 9, rules: [{by: fleet, pastReturn: 1}]}\nwaves: [{name: one, clusters: [a, b]}]",
                 clusters("a", "b"));
         ClusterProgress passing = new ClusterProgress(Phase.MOVING, NOON, true, false, Optional.empty());
-        Situation situation = situation(roster, Map.of("a", passing, "b", moving()));
+        ProgramSituation situation = situation(roster, Map.of("a", passing, "b", moving()));
 
-        assertThat(StepAdmission.passing(roster, situation, roster.members().get(0)))
+        assertThat(StepAdmission.checkPointOfNoReturnLimits(roster, situation, roster.members().get(0)))
                 .isEmpty();
-        assertThat(StepAdmission.passing(roster, situation, roster.members().get(1)))
+        assertThat(StepAdmission.checkPointOfNoReturnLimits(roster, situation, roster.members().get(1)))
                 .isPresent();
     }
 
     @Test
     void aClusterThatAWaveNamesIsNotSelectedByAnEarlierOne() {
-        Roster roster = roster("waves: [{name: one, select: ''}, {name: two, clusters: [a]}]", clusters("a", "b"));
+        ProgramRoster roster = roster("waves: [{name: one, select: ''}, {name: two, clusters: [a]}]", clusters("a", "b"));
 
-        assertThat(roster.find(new ClusterName("a")).orElseThrow().wave().name())
+        assertThat(roster.findMember(new ClusterName("a")).orElseThrow().wave().name())
                 .isEqualTo("two");
         assertThat(wave("x", "a").clusters()).hasSize(1);
     }
 
     @Test
     void aClusterThatCameIntoItsWaveLaterWaitsUntilThatIsStartedAgain() {
-        Roster roster = Roster.of(
+        ProgramRoster roster = ProgramRoster.of(
                 Program.of(Limits.ofClusters(9), List.of(Programs.wave("one", "early", "late"))),
                 Programs.clusters("early", "late"));
-        Situation all = Programs.situation(roster, Map.of());
-        WaveStanding early =
-                new WaveStanding(WaveState.STARTED, 0, Optional.of(java.util.Set.of(new ClusterName("early"))));
+        ProgramSituation all = Programs.situation(roster, Map.of());
+        WaveControlState early =
+                new WaveControlState(WaveState.STARTED, 0, Optional.of(java.util.Set.of(new ClusterName("early"))));
 
-        List<Decision> decisions =
-                Admission.decide(roster, new Situation(all.standings(), Map.of("one", early), List.of(), NOON));
+        List<AdmissionDecision> decisions =
+                ClusterAdmission.decideAll(roster, new ProgramSituation(all.clusterProgress(), Map.of("one", early), List.of(), NOON));
 
         assertThat(Programs.starts(decisions)).containsExactly("early");
-        assertThat(Programs.keeper("late", decisions).words()).contains("start the wave again");
+        assertThat(Programs.keeper("late", decisions).description()).contains("start the wave again");
     }
 
-    private static Roster roster(String program, List<Subject> fleet) {
-        return Roster.of(ProgramForm.read(program), fleet);
+    private static ProgramRoster roster(String program, List<SchedulingSubject> fleet) {
+        return ProgramRoster.of(ProgramSerializer.parse(program), fleet);
     }
 }

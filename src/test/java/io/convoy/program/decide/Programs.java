@@ -4,8 +4,8 @@ import io.convoy.base.ClusterName;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Subject;
-import io.convoy.program.selection.Traits;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.ClusterTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -23,16 +23,16 @@ public final class Programs {
 
     private Programs() {}
 
-    public static List<Subject> clusters(String... names) {
+    public static List<SchedulingSubject> clusters(String... names) {
         return Arrays.stream(names).map(name -> cluster(name, Map.of())).toList();
     }
 
     /** Returns a cluster of three nodes with the given value in each given dimension. */
-    public static Subject cluster(String name, Map<Dimension, String> traits) {
+    public static SchedulingSubject cluster(String name, Map<Dimension, String> traits) {
         Map<Dimension, Set<String>> all = new HashMap<>();
         all.put(Dimension.FLEET, Set.of("fleet"));
         traits.forEach((dimension, value) -> all.put(dimension, Set.of(value)));
-        return new Subject(new ClusterName(name), new Traits(all), 3, 1L << 30, Duration.ofHours(1));
+        return new SchedulingSubject(new ClusterName(name), new ClusterTraits(all), 3, 1L << 30, Duration.ofHours(1));
     }
 
     static Wave wave(String name, String... clusters) {
@@ -40,17 +40,17 @@ public final class Programs {
     }
 
     /** Returns a situation in which every cluster is waiting, unless {@code progressByCluster} has an entry for it. */
-    static Situation situation(Roster roster, Map<String, ClusterProgress> standings, Hold... holds) {
+    static ProgramSituation situation(ProgramRoster roster, Map<String, ClusterProgress> standings, Hold... holds) {
         List<ClusterProgress> all = roster.members().stream()
                 .map(member ->
-                        standings.getOrDefault(member.cluster().value(), ClusterProgress.waiting(Optional.empty())))
+                        standings.getOrDefault(member.cluster().value(), ClusterProgress.notStarted(Optional.empty())))
                 .toList();
-        return new Situation(all, started(roster.program()), List.of(holds), NOON);
+        return new ProgramSituation(all, started(roster.program()), List.of(holds), NOON);
     }
 
-    static Map<String, WaveStanding> started(Program program) {
-        Map<String, WaveStanding> waves = new HashMap<>();
-        program.waves().forEach(wave -> waves.put(wave.name(), WaveStanding.STARTED));
+    static Map<String, WaveControlState> started(Program program) {
+        Map<String, WaveControlState> waves = new HashMap<>();
+        program.waves().forEach(wave -> waves.put(wave.name(), WaveControlState.STARTED));
         return waves;
     }
 
@@ -62,19 +62,19 @@ public final class Programs {
         return ClusterProgress.of(Phase.SUCCEEDED, at);
     }
 
-    static List<String> starts(List<Decision> decisions) {
+    static List<String> starts(List<AdmissionDecision> decisions) {
         return decisions.stream()
-                .filter(Decision.Start.class::isInstance)
+                .filter(AdmissionDecision.Start.class::isInstance)
                 .map(decision -> decision.cluster().value())
                 .toList();
     }
 
-    static WithholdReason keeper(String cluster, List<Decision> decisions) {
+    static WithholdReason keeper(String cluster, List<AdmissionDecision> decisions) {
         return decisions.stream()
                 .filter(decision -> decision.cluster().value().equals(cluster))
-                .map(Decision.Withheld.class::cast)
+                .map(AdmissionDecision.Withheld.class::cast)
                 .findFirst()
                 .orElseThrow()
-                .keeper();
+                .reason();
     }
 }

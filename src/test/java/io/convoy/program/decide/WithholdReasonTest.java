@@ -12,25 +12,25 @@ class WithholdReasonTest {
 
     @Test
     void wordsOfOthersAreKnownAgain() {
-        assertThat(WithholdReason.tellsOfOthers(held("region:aws/us-east-1").words()))
+        assertThat(WithholdReason.revealsOtherClusters(held("region:aws/us-east-1").description()))
                 .isTrue();
-        assertThat(WithholdReason.tellsOfOthers(held("program").words())).isTrue();
-        assertThat(WithholdReason.tellsOfOthers(
-                        "It is moving, at step 1: " + held("wave:one").words()))
+        assertThat(WithholdReason.revealsOtherClusters(held("program").description())).isTrue();
+        assertThat(WithholdReason.revealsOtherClusters(
+                        "It is moving, at step 1: " + held("wave:one").description()))
                 .isTrue();
-        assertThat(WithholdReason.tellsOfOthers(
+        assertThat(WithholdReason.revealsOtherClusters(
                         new WithholdReason.AtLimit("limit of 3 clusters in aws/us-east-1", 3, 1, Optional.empty())
-                                .words()))
+                                .description()))
                 .isTrue();
     }
 
     @Test
     void theClustersOwnAreTold() {
-        assertThat(WithholdReason.tellsOfOthers(held("cluster:orders").words())).isFalse();
-        assertThat(WithholdReason.tellsOfOthers(
-                        new WithholdReason.Closed(Duration.ofHours(1), Optional.empty()).words()))
+        assertThat(WithholdReason.revealsOtherClusters(held("cluster:orders").description())).isFalse();
+        assertThat(WithholdReason.revealsOtherClusters(
+                        new WithholdReason.Closed(Duration.ofHours(1), Optional.empty()).description()))
                 .isFalse();
-        assertThat(WithholdReason.tellsOfOthers("Rebuild of 10.0.0.1: 40 of 96 ranges"))
+        assertThat(WithholdReason.revealsOtherClusters("Rebuild of 10.0.0.1: 40 of 96 ranges"))
                 .isFalse();
     }
 

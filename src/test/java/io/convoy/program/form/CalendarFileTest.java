@@ -35,7 +35,7 @@ class CalendarFileTest {
                         DTEND;VALUE=DATE:20241227
                         RRULE:FREQ=YEARLY
                         END:VEVENT
-                        """).asFreezes(Program.EMPTY);
+                        """).importAsFreezes(Program.EMPTY);
 
         assertThat(program.freezes())
                 .extracting(freeze -> freeze.name() + " " + freeze.from() + " " + freeze.to() + " "
@@ -54,9 +54,9 @@ class CalendarFileTest {
                         RRULE:FREQ=WEEKLY;COUNT=3
                         EXDATE;TZID=Europe/Berlin:20270403T220000
                         END:VEVENT
-                        """).asWindow(Program.EMPTY);
+                        """).importAsWindow(Program.EMPTY);
 
-        assertThat(program.windows().get(0).openings(NOW, NOW.plus(CalendarFile.AHEAD)))
+        assertThat(program.windows().get(0).openingsBetween(NOW, NOW.plus(CalendarFile.IMPORT_HORIZON)))
                 .as("the clock is put forward on 28 March 2027, within the second one")
                 .containsExactly(
                         new Span(Instant.parse("2027-03-20T21:00:00Z"), Instant.parse("2027-03-21T03:00:00Z")),
@@ -71,7 +71,7 @@ class CalendarFileTest {
                         DTSTART:20261201T200000
                         DURATION:PT2H
                         END:VEVENT
-                        """).asFreezes(Program.EMPTY);
+                        """).importAsFreezes(Program.EMPTY);
 
         assertThat(program.freezes().get(0).span())
                 .isEqualTo(new Span(Instant.parse("2026-12-01T19:00:00Z"), Instant.parse("2026-12-01T21:00:00Z")));
@@ -80,7 +80,7 @@ class CalendarFileTest {
     @Test
     void wholeDaysAreDaysOfTheOwnersCalendarWestOfUtcToo() {
         CalendarFile file =
-                CalendarFile.read(calendar("""
+                CalendarFile.parse(calendar("""
                         BEGIN:VEVENT
                         UID:1
                         DTSTART;VALUE=DATE:20261224
@@ -92,7 +92,7 @@ class CalendarFileTest {
                         END:VEVENT
                         """), "shop", Optional.empty(), ZoneId.of("America/New_York"), NOW);
 
-        assertThat(file.asFreezes(Program.EMPTY).freezes())
+        assertThat(file.importAsFreezes(Program.EMPTY).freezes())
                 .extracting(freeze -> freeze.from() + " " + freeze.to() + " " + freeze.span())
                 .containsExactly(
                         "2026-12-24 2026-12-26 Span[from=2026-12-24T05:00:00Z, to=2026-12-27T05:00:00Z]",
@@ -127,7 +127,7 @@ class CalendarFileTest {
                         DURATION:PT2H
                         STATUS:CANCELLED
                         END:VEVENT
-                        """).asWindow(Program.EMPTY);
+                        """).importAsWindow(Program.EMPTY);
 
         assertThat(program.windows().get(0).spans())
                 .containsExactly(
@@ -148,7 +148,7 @@ class CalendarFileTest {
                 """;
 
         Program program = read(event.formatted(1, "20261202") + event.formatted(0, "20261201"))
-                .asWindow(Program.EMPTY);
+                .importAsWindow(Program.EMPTY);
 
         assertThat(program.windows().get(0).spans()).containsExactly("2026-12-02T10:00/2026-12-02T12:00");
     }
@@ -164,7 +164,7 @@ class CalendarFileTest {
                 """;
 
         String both = event.formatted("20261201") + event.formatted("20261202");
-        Program program = read(both).asWindow(Program.EMPTY);
+        Program program = read(both).importAsWindow(Program.EMPTY);
 
         assertThat(program.windows().get(0).spans()).hasSize(2);
     }
@@ -182,8 +182,8 @@ class CalendarFileTest {
                 + calendar(event.formatted("02"))
                 + calendar("METHOD:CANCEL\n" + event.formatted("03"));
 
-        assertThat(CalendarFile.read(file, "shop", Optional.empty(), BERLIN, NOW)
-                        .asWindow(Program.EMPTY)
+        assertThat(CalendarFile.parse(file, "shop", Optional.empty(), BERLIN, NOW)
+                        .importAsWindow(Program.EMPTY)
                         .windows()
                         .get(0)
                         .spans())
@@ -228,7 +228,7 @@ class CalendarFileTest {
                         DURATION:PT15M
                         RDATE;TZID=Europe/Berlin:20271031T023000
                         END:VEVENT
-                        """).asFreezes(Program.EMPTY);
+                        """).importAsFreezes(Program.EMPTY);
 
         assertThat(program.freezes())
                 .extracting(freeze -> freeze.span().from().toString())
@@ -245,7 +245,7 @@ class CalendarFileTest {
                 END:VEVENT
                 """;
 
-        assertThat(read(event).asFreezes(Program.EMPTY).freezes().get(0).span().from())
+        assertThat(read(event).importAsFreezes(Program.EMPTY).freezes().get(0).span().from())
                 .isEqualTo(Instant.parse("2026-12-10T09:00:00Z"));
         assertThatThrownBy(() -> read(event.replace("\"W. Europe Standard Time\"", "Nowhere/Land")))
                 .isInstanceOf(Refusal.class)
@@ -268,7 +268,7 @@ class CalendarFileTest {
                         DTSTART;TZID=Customized Time Zone:20261210T100000
                         DURATION:PT1H
                         END:VEVENT
-                        """).asFreezes(Program.EMPTY);
+                        """).importAsFreezes(Program.EMPTY);
 
         assertThat(program.freezes().get(0).span().from()).isEqualTo(Instant.parse("2026-12-10T07:00:00Z"));
     }
@@ -281,29 +281,29 @@ class CalendarFileTest {
         }
 
         assertThat(names.stringPropertyNames()).hasSizeGreaterThan(100).allSatisfy(name -> assertThat(
-                        ZoneNames.find(name.replace('_', ' ')))
+                        ZoneNames.findZone(name.replace('_', ' ')))
                 .as(name)
                 .isPresent());
     }
 
     @Test
     void timesWithoutAZoneNeedOneThatSomebodySays() {
-        assertThatThrownBy(() -> OwnersZone.of("DTSTART;VALUE=DATE:20261224\r\n"))
+        assertThatThrownBy(() -> CalendarDefaultZone.determine("DTSTART;VALUE=DATE:20261224\r\n"))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("timeZone=");
-        assertThat(OwnersZone.of("X-WR-TIMEZONE:Asia/Tokyo\r\nDTSTART:20261224T100000\r\n"))
+        assertThat(CalendarDefaultZone.determine("X-WR-TIMEZONE:Asia/Tokyo\r\nDTSTART:20261224T100000\r\n"))
                 .isEqualTo(ZoneId.of("Asia/Tokyo"));
-        assertThat(OwnersZone.of("DTSTART:20261224T100000Z\r\n")).isEqualTo(ZoneId.of("UTC"));
-        assertThat(OwnersZone.of("BEGIN:VTIMEZONE\r\nDTSTART:16010101T000000\r\nEND:VTIMEZONE\r\n"))
+        assertThat(CalendarDefaultZone.determine("DTSTART:20261224T100000Z\r\n")).isEqualTo(ZoneId.of("UTC"));
+        assertThat(CalendarDefaultZone.determine("BEGIN:VTIMEZONE\r\nDTSTART:16010101T000000\r\nEND:VTIMEZONE\r\n"))
                 .as("the rules of a zone need none")
                 .isEqualTo(ZoneId.of("UTC"));
-        assertThatThrownBy(() -> OwnersZone.of("X-WR-TIMEZONE:Nowhere/Land\r\nDTSTART:20261224T100000\r\n"))
+        assertThatThrownBy(() -> CalendarDefaultZone.determine("X-WR-TIMEZONE:Nowhere/Land\r\nDTSTART:20261224T100000\r\n"))
                 .isInstanceOf(Refusal.class);
     }
 
     @Test
     void anImportedCalendarIsListedAndCanBeTakenAway() {
-        Program other = ProgramForm.read("""
+        Program other = ProgramSerializer.parse("""
                 freezes: [{name: shop-owners, from: 2026-12-01, to: 2026-12-02}]
                 windows: [{name: shop, from: '20:00', to: '22:00'}]
                 """);
@@ -314,9 +314,9 @@ class CalendarFileTest {
                         DURATION:PT1H
                         RRULE:FREQ=DAILY;COUNT=3
                         END:VEVENT
-                        """).asFreezes(other);
+                        """).importAsFreezes(other);
 
-        assertThat(ImportedCalendar.of(program))
+        assertThat(ImportedCalendar.listAll(program))
                 .extracting(calendar -> calendar.name() + " " + calendar.as() + " " + calendar.events())
                 .containsExactly("shop freeze 3");
         assertThat(program.withoutCalendar("shop"))
@@ -333,22 +333,22 @@ class CalendarFileTest {
                 DTEND:20261201T210000Z
                 END:VEVENT
                 """);
-        Program other = ProgramForm.read("freezes: [{name: shop-owners, from: 2026-12-01, to: 2026-12-02}]");
+        Program other = ProgramSerializer.parse("freezes: [{name: shop-owners, from: 2026-12-01, to: 2026-12-02}]");
 
-        assertThat(file.asFreezes(file.asFreezes(other)).freezes()).hasSize(2);
-        assertThat(file.asWindow(file.asWindow(other)).windows()).hasSize(1);
+        assertThat(file.importAsFreezes(file.importAsFreezes(other)).freezes()).hasSize(2);
+        assertThat(file.importAsWindow(file.importAsWindow(other)).windows()).hasSize(1);
     }
 
     @Test
     void whatIsNoCalendarIsRefused() {
-        assertThatThrownBy(() -> CalendarFile.read("hello", "shop", Optional.empty(), BERLIN, NOW))
+        assertThatThrownBy(() -> CalendarFile.parse("hello", "shop", Optional.empty(), BERLIN, NOW))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("not an iCalendar file");
         assertThatThrownBy(() -> read("")).isInstanceOf(Refusal.class).hasMessageContaining("no event");
     }
 
     private static CalendarFile read(String events) {
-        return CalendarFile.read(calendar(events), "shop", Optional.empty(), BERLIN, NOW);
+        return CalendarFile.parse(calendar(events), "shop", Optional.empty(), BERLIN, NOW);
     }
 
     private static String calendar(String events) {
@@ -359,8 +359,8 @@ class CalendarFileTest {
     @Test
     void aWindowOfSpansIsReadBackAsItWasWritten() {
         Window window = Window.ofSpans("one", Optional.empty(), BERLIN, List.of("2026-12-01T22:00/2026-12-02T04:00"));
-        Program program = Program.EMPTY.with(List.of(window), List.of());
+        Program program = Program.EMPTY.withWindowsAndFreezes(List.of(window), List.of());
 
-        assertThat(ProgramForm.read(ProgramForm.json(program))).isEqualTo(program);
+        assertThat(ProgramSerializer.parse(ProgramSerializer.toJson(program))).isEqualTo(program);
     }
 }

@@ -96,8 +96,8 @@ class GeneratedCalendarsTest {
                 "END:VEVENT",
                 "END:VCALENDAR",
                 "");
-        return CalendarFile.read(text, "c", Optional.empty(), ZoneId.of("UTC"), NOW)
-                .asFreezes(Program.EMPTY)
+        return CalendarFile.parse(text, "c", Optional.empty(), ZoneId.of("UTC"), NOW)
+                .importAsFreezes(Program.EMPTY)
                 .freezes()
                 .stream()
                 .map(freeze -> freeze.span().from())
@@ -110,7 +110,7 @@ class GeneratedCalendarsTest {
         List<Instant> instants = new ArrayList<>();
         while (times.hasNext()) {
             Instant next = Instant.ofEpochMilli(times.nextDateTime().getTimestamp());
-            if (next.isAfter(NOW.plus(CalendarFile.AHEAD))) {
+            if (next.isAfter(NOW.plus(CalendarFile.IMPORT_HORIZON))) {
                 break;
             }
             instants.add(next);

@@ -38,20 +38,20 @@ class ProgramFormTest {
 
     @Test
     void whatIsReadIsWhatWasWritten() {
-        Program program = ProgramForm.read(FULL);
+        Program program = ProgramSerializer.parse(FULL);
 
-        assertThat(ProgramForm.read(ProgramForm.json(program))).isEqualTo(program);
-        assertThat(ProgramForm.read(ProgramForm.yaml(program))).isEqualTo(program);
+        assertThat(ProgramSerializer.parse(ProgramSerializer.toJson(program))).isEqualTo(program);
+        assertThat(ProgramSerializer.parse(ProgramSerializer.toYaml(program))).isEqualTo(program);
     }
 
     @Test
     void anEmptyProgramMovesOneClusterAtATime() {
-        assertThat(ProgramForm.read("{}")).isEqualTo(Program.EMPTY);
+        assertThat(ProgramSerializer.parse("{}")).isEqualTo(Program.EMPTY);
     }
 
     @Test
     void everyProblemHasItsLineAndColumn() {
-        Refusal refusal = catchThrowableOfType(Refusal.class, () -> ProgramForm.read("""
+        Refusal refusal = catchThrowableOfType(Refusal.class, () -> ProgramSerializer.parse("""
                 limits: {clusters: 2}
                 waves:
                   - name: one
@@ -62,7 +62,7 @@ class ProgramFormTest {
                   - name: n
                     from: '22:00'
                 """));
-        Refusal rules = catchThrowableOfType(Refusal.class, () -> ProgramForm.read("""
+        Refusal rules = catchThrowableOfType(Refusal.class, () -> ProgramSerializer.parse("""
                 limits: {clusters: 2}
                 waves:
                   - name: one
@@ -77,7 +77,7 @@ class ProgramFormTest {
     @Test
     void whatBreaksTheTextStandsWhereItIsBroken() {
         Refusal refusal = catchThrowableOfType(
-                Refusal.class, () -> ProgramForm.read("limits: {clusters: 2}\nwaves:\n  - name: a\n   soak: P1D\n"));
+                Refusal.class, () -> ProgramSerializer.parse("limits: {clusters: 2}\nwaves:\n  - name: a\n   soak: P1D\n"));
 
         assertThat(refusal.problems().get(0).line()).isEqualTo(4);
         assertThat(refusal.problems().get(0).message()).startsWith("This is neither YAML nor JSON: ");
@@ -86,7 +86,7 @@ class ProgramFormTest {
     @Test
     void aSecondDocumentIsNotLeftOutWithoutAWord() {
         Refusal refusal = catchThrowableOfType(
-                Refusal.class, () -> ProgramForm.read("limits: {clusters: 2}\n---\nwaves: [{name: a}]\n"));
+                Refusal.class, () -> ProgramSerializer.parse("limits: {clusters: 2}\n---\nwaves: [{name: a}]\n"));
 
         assertThat(refusal.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.line()).isEqualTo(2);
@@ -96,7 +96,7 @@ class ProgramFormTest {
 
     @Test
     void anAliasIsNotTakenForAText() {
-        Refusal refusal = catchThrowableOfType(Refusal.class, () -> ProgramForm.read("""
+        Refusal refusal = catchThrowableOfType(Refusal.class, () -> ProgramSerializer.parse("""
                 waves:
                   - {name: a, select: &kafka kind=kafka}
                   - {name: b, select: *kafka}
@@ -112,7 +112,7 @@ class ProgramFormTest {
     @Test
     void anInventoryIsRecognised() {
         assertThat(catchThrowableOfType(
-                        Refusal.class, () -> ProgramForm.read("apiVersion: convoy/v1\nkind: Inventory\nfleet: x\n")))
+                        Refusal.class, () -> ProgramSerializer.parse("apiVersion: convoy/v1\nkind: Inventory\nfleet: x\n")))
                 .hasMessageContaining("This is an inventory");
     }
 
@@ -166,7 +166,7 @@ class ProgramFormTest {
                 "waves: [{name: a, soak: soon}]|/waves/0/soak|'soon' is not valid here: write a length of time",
             })
     void whatIsWrongIsSaidWithItsPlace(String text, String pointer, String message) {
-        Refusal refusal = catchThrowableOfType(Refusal.class, () -> ProgramForm.read(text));
+        Refusal refusal = catchThrowableOfType(Refusal.class, () -> ProgramSerializer.parse(text));
 
         assertThat(refusal.problems()).isNotEmpty();
         Problem problem = refusal.problems().get(0);

@@ -9,55 +9,55 @@ import org.junit.jupiter.api.Test;
 
 class SelectorTest {
 
-    private static final Subject ORDERS = Programs.cluster(
+    private static final SchedulingSubject ORDERS = Programs.cluster(
             "orders",
             Map.of(
-                    Dimension.label("cost center"),
+                    Dimension.ofLabel("cost center"),
                     "CC-1",
-                    Dimension.label("Data-Size (TB)"),
+                    Dimension.ofLabel("Data-Size (TB)"),
                     "2",
-                    Dimension.label("a;b \"c\"=d"),
+                    Dimension.ofLabel("a;b \"c\"=d"),
                     "e",
                     Dimension.TIER,
                     "gold"));
 
     @Test
     void labelsOfAnyNameAreSelectedWhenTheyStandInQuotes() {
-        assertThat(Selector.parse("label:\"cost center\"=CC-1; tier=gold").admits(ORDERS))
+        assertThat(Selector.parse("label:\"cost center\"=CC-1; tier=gold").matches(ORDERS))
                 .isTrue();
-        assertThat(Selector.parse("label:\"Data-Size (TB)\"!=2").admits(ORDERS)).isFalse();
-        assertThat(Selector.parse("tier=gold;label:\"a;b \"\"c\"\"=d\"=e").admits(ORDERS))
+        assertThat(Selector.parse("label:\"Data-Size (TB)\"!=2").matches(ORDERS)).isFalse();
+        assertThat(Selector.parse("tier=gold;label:\"a;b \"\"c\"\"=d\"=e").matches(ORDERS))
                 .isTrue();
     }
 
     @Test
     void valuesWithSeparatorsStandInQuotesToo() {
-        Subject odd =
-                Programs.cluster("orders", Map.of(Dimension.label("cost center"), "CC;1,2", Dimension.TEAM, "a\"b"));
+        SchedulingSubject odd =
+                Programs.cluster("orders", Map.of(Dimension.ofLabel("cost center"), "CC;1,2", Dimension.TEAM, "a\"b"));
 
         assertThat(Selector.parse("label:\"cost center\"=\"CC;1,2\"; name=orders")
-                        .admits(odd))
+                        .matches(odd))
                 .isTrue();
-        assertThat(Selector.parse("label:\"cost center\"=CC-1, \"CC;1,2\"").admits(odd))
+        assertThat(Selector.parse("label:\"cost center\"=CC-1, \"CC;1,2\"").matches(odd))
                 .isTrue();
-        assertThat(Selector.parse("label:\"cost center\"!=\"CC;1,2\"").admits(odd))
+        assertThat(Selector.parse("label:\"cost center\"!=\"CC;1,2\"").matches(odd))
                 .isFalse();
-        assertThat(Selector.parse("team=a\"b; label:\"cost center\"=CC*").admits(odd))
+        assertThat(Selector.parse("team=a\"b; label:\"cost center\"=CC*").matches(odd))
                 .isTrue();
     }
 
     @Test
     void valuesAreComparedAsTheInventoryKeepsThem() {
-        Subject there = Programs.cluster("orders", Map.of(Dimension.REGION, "aws/us-east-1", Dimension.TIER, "Gold"));
+        SchedulingSubject there = Programs.cluster("orders", Map.of(Dimension.REGION, "aws/us-east-1", Dimension.TIER, "Gold"));
 
-        assertThat(Selector.parse("region=AWS/us-East-1; name=Orders").admits(there))
+        assertThat(Selector.parse("region=AWS/us-East-1; name=Orders").matches(there))
                 .isTrue();
-        assertThat(Selector.parse("tier=gold").admits(there)).isFalse();
+        assertThat(Selector.parse("tier=gold").matches(there)).isFalse();
         assertThat(HoldScope.parse("region:AWS/us-east-1").covers(there)).isTrue();
     }
 
     @Test
     void aDimensionIsTheSameWithAndWithoutQuotes() {
-        assertThat(new Dimension("label:\"cost center\"")).isEqualTo(Dimension.label("cost center"));
+        assertThat(new Dimension("label:\"cost center\"")).isEqualTo(Dimension.ofLabel("cost center"));
     }
 }

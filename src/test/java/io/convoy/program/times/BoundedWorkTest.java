@@ -10,7 +10,7 @@ import com.cronutils.parser.CronParser;
 import io.convoy.base.Refusal;
 import io.convoy.program.decide.Programs;
 import io.convoy.program.form.CalendarFile;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Wildcards;
 import java.time.Duration;
@@ -38,30 +38,30 @@ class BoundedWorkTest {
 
     @Test
     void manyStarsCostNothing() {
-        assertThat(Wildcards.fits("a".repeat(100_000), "*a".repeat(1_000) + "*b"))
+        assertThat(Wildcards.matches("a".repeat(100_000), "*a".repeat(1_000) + "*b"))
                 .isFalse();
-        assertThat(Wildcards.fits("a".repeat(100_000) + "b", "*a".repeat(1_000) + "*b"))
+        assertThat(Wildcards.matches("a".repeat(100_000) + "b", "*a".repeat(1_000) + "*b"))
                 .isTrue();
     }
 
     @Test
     void aStarStandsForAnythingAlsoForNothing() {
         assertThat(List.of("orders", "orders-eu", "orders-eu-orders"))
-                .allMatch(name -> Wildcards.fits(name, "orders*"));
-        assertThat(Wildcards.fits("aws/us-east-1", "aws/*-1")).isTrue();
-        assertThat(Wildcards.fits("abcbd", "a*b*d")).isTrue();
-        assertThat(Wildcards.fits("aba", "ab*ba"))
+                .allMatch(name -> Wildcards.matches(name, "orders*"));
+        assertThat(Wildcards.matches("aws/us-east-1", "aws/*-1")).isTrue();
+        assertThat(Wildcards.matches("abcbd", "a*b*d")).isTrue();
+        assertThat(Wildcards.matches("aba", "ab*ba"))
                 .as("the pieces do not overlap")
                 .isFalse();
-        assertThat(Wildcards.fits("a.c", "a*b")).isFalse();
-        assertThat(Wildcards.fits("", "*")).isTrue();
+        assertThat(Wildcards.matches("a.c", "a*b")).isFalse();
+        assertThat(Wildcards.matches("", "*")).isTrue();
     }
 
     @Test
     void aWindowThatOpensEveryMinuteIsOneLongOpening() {
-        Program program = ProgramForm.read("windows: [{name: n, cron: '* * * * *', lasts: PT1M}]");
-        OpenTimes times = new Calendars(program.windows(), program.freezes())
-                .of(Programs.clusters("a").get(0));
+        Program program = ProgramSerializer.parse("windows: [{name: n, cron: '* * * * *', lasts: PT1M}]");
+        OpenTimes times = new OpenTimesFactory(program.windows(), program.freezes())
+                .openTimesFor(Programs.clusters("a").get(0));
 
         assertThat(times.isOpenFor(Duration.ofDays(300), NOW)).isTrue();
     }
@@ -72,7 +72,7 @@ class BoundedWorkTest {
                 "0 22 * * 1-5", "*/20 1-3 * * *", "30 2 * * 0", "0 0 1 * *", "15,45 */6 13 * 5", "59 23 31 12 *")) {
             Instant until = NOW.plus(Duration.ofDays(400));
 
-            List<Span> openings = new CronOpenings(cron, Duration.ofMinutes(10), BERLIN).between(NOW, until);
+            List<Span> openings = new CronOpenings(cron, Duration.ofMinutes(10), BERLIN).openingsBetween(NOW, until);
 
             assertThat(openings).as(cron).isEqualTo(stepByStep(cron, until));
         }
@@ -80,7 +80,7 @@ class BoundedWorkTest {
 
     @Test
     void anEventOfAThousandYearsIsNoWindow() {
-        assertThatThrownBy(() -> calendar("DURATION:P365000D").asWindow(Program.EMPTY))
+        assertThatThrownBy(() -> calendar("DURATION:P365000D").importAsWindow(Program.EMPTY))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("last so long");
     }
@@ -137,6 +137,6 @@ class BoundedWorkTest {
                 "END:VEVENT",
                 "END:VCALENDAR",
                 "");
-        return CalendarFile.read(text, "c", Optional.empty(), BERLIN, NOW);
+        return CalendarFile.parse(text, "c", Optional.empty(), BERLIN, NOW);
     }
 }

@@ -3,9 +3,9 @@ package io.convoy.program.times;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.program.decide.Programs;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ class OpenTimesTest {
     @Test
     void aClusterWithoutWindowsAndFreezesIsAlwaysOpen() {
         assertThat(OpenTimes.ALWAYS.closesAt(Instant.EPOCH)).contains(Instant.MAX);
-        assertThat(OpenTimes.ALWAYS.opensFor(HOUR, Instant.EPOCH)).contains(Instant.EPOCH);
+        assertThat(OpenTimes.ALWAYS.findNextOpening(HOUR, Instant.EPOCH)).contains(Instant.EPOCH);
     }
 
     @Test
@@ -29,7 +29,7 @@ class OpenTimesTest {
         assertThat(nights.closesAt(Instant.parse("2026-11-20T20:59:59Z"))).isEmpty();
         assertThat(nights.closesAt(Instant.parse("2026-11-21T01:00:00Z")))
                 .contains(Instant.parse("2026-11-21T03:00:00Z"));
-        assertThat(nights.opensFor(HOUR, Instant.parse("2026-11-21T03:00:00Z")))
+        assertThat(nights.findNextOpening(HOUR, Instant.parse("2026-11-21T03:00:00Z")))
                 .contains(Instant.parse("2026-11-27T21:00:00Z"));
     }
 
@@ -37,7 +37,7 @@ class OpenTimesTest {
     void aNightInWhichTheClockIsPutForwardIsAnHourShorter() {
         OpenTimes nights = times("windows: [{name: n, timeZone: Europe/Berlin, from: '00:00', to: '06:00'}]");
 
-        assertThat(nights.opensFor(Duration.ofHours(6), Instant.parse("2026-03-28T22:00:00Z")))
+        assertThat(nights.findNextOpening(Duration.ofHours(6), Instant.parse("2026-03-28T22:00:00Z")))
                 .as("the night of 29 March has five hours")
                 .contains(Instant.parse("2026-03-29T22:00:00Z"));
     }
@@ -46,7 +46,7 @@ class OpenTimesTest {
     void aNightInWhichTheClockIsPutBackIsAnHourLonger() {
         OpenTimes nights = times("windows: [{name: n, timeZone: Europe/Berlin, from: '00:00', to: '06:00'}]");
 
-        assertThat(nights.opensFor(Duration.ofHours(7), Instant.parse("2026-10-20T22:00:00Z")))
+        assertThat(nights.findNextOpening(Duration.ofHours(7), Instant.parse("2026-10-20T22:00:00Z")))
                 .contains(Instant.parse("2026-10-24T22:00:00Z"));
     }
 
@@ -54,7 +54,7 @@ class OpenTimesTest {
     void cronOpensByTheWallClock() {
         OpenTimes nights = times("windows: [{name: n, timeZone: America/New_York, cron: '0 22 * * 1-5', lasts: PT4H}]");
 
-        assertThat(nights.opensFor(HOUR, Instant.parse("2026-11-21T12:00:00Z")))
+        assertThat(nights.findNextOpening(HOUR, Instant.parse("2026-11-21T12:00:00Z")))
                 .as("Monday, ten in the evening, winter time")
                 .contains(Instant.parse("2026-11-24T03:00:00Z"));
     }
@@ -65,10 +65,10 @@ class OpenTimesTest {
         OpenTimes clock = times("windows: [{name: n, timeZone: Europe/Berlin, from: '02:30', to: '04:30'}]");
         Instant change = Instant.parse("2026-03-29T01:00:00Z");
 
-        assertThat(cron.opensFor(HOUR, Instant.parse("2026-03-28T22:00:00Z")))
+        assertThat(cron.findNextOpening(HOUR, Instant.parse("2026-03-28T22:00:00Z")))
                 .as("half past two is skipped: it opens when the clock is put forward")
                 .contains(change);
-        assertThat(clock.opensFor(HOUR, Instant.parse("2026-03-28T22:00:00Z"))).contains(change);
+        assertThat(clock.findNextOpening(HOUR, Instant.parse("2026-03-28T22:00:00Z"))).contains(change);
         assertThat(clock.closesAt(change)).contains(Instant.parse("2026-03-29T02:30:00Z"));
     }
 
@@ -77,7 +77,7 @@ class OpenTimesTest {
         OpenTimes both =
                 times("windows: [{name: a, from: '20:00', to: '22:00'}, {name: b, from: '22:00', to: '23:00'}]");
 
-        assertThat(both.opensFor(Duration.ofHours(3), Instant.parse("2026-11-21T12:00:00Z")))
+        assertThat(both.findNextOpening(Duration.ofHours(3), Instant.parse("2026-11-21T12:00:00Z")))
                 .contains(Instant.parse("2026-11-21T20:00:00Z"));
     }
 
@@ -88,7 +88,7 @@ class OpenTimesTest {
                 freezes: [{name: holidays, from: 2026-12-24, to: 2026-12-26}]
                 """);
 
-        assertThat(times.opensFor(HOUR, Instant.parse("2026-12-24T00:00:00Z")))
+        assertThat(times.findNextOpening(HOUR, Instant.parse("2026-12-24T00:00:00Z")))
                 .contains(Instant.parse("2026-12-27T20:00:00Z"));
     }
 
@@ -106,7 +106,7 @@ class OpenTimesTest {
     void whatNoWindowIsLongEnoughForIsNotInSight() {
         OpenTimes short_ = times("windows: [{name: n, from: '20:00', to: '22:00'}]");
 
-        assertThat(short_.opensFor(Duration.ofHours(3), Instant.parse("2026-11-21T12:00:00Z")))
+        assertThat(short_.findNextOpening(Duration.ofHours(3), Instant.parse("2026-11-21T12:00:00Z")))
                 .isEmpty();
     }
 
@@ -122,18 +122,18 @@ class OpenTimesTest {
     }
 
     private static OpenTimes times(String program) {
-        Program read = ProgramForm.read(program);
-        return new Calendars(read.windows(), read.freezes())
-                .of(Programs.clusters("a").get(0));
+        Program read = ProgramSerializer.parse(program);
+        return new OpenTimesFactory(read.windows(), read.freezes())
+                .openTimesFor(Programs.clusters("a").get(0));
     }
 
     @Test
     void aWindowOfOtherClustersIsNoneOfThisOne() {
-        Program read = ProgramForm.read("windows: [{name: n, select: name=b, from: '20:00', to: '22:00'}]");
-        List<Subject> clusters = Programs.clusters("a", "b");
-        Calendars calendars = new Calendars(read.windows(), read.freezes());
+        Program read = ProgramSerializer.parse("windows: [{name: n, select: name=b, from: '20:00', to: '22:00'}]");
+        List<SchedulingSubject> clusters = Programs.clusters("a", "b");
+        OpenTimesFactory calendars = new OpenTimesFactory(read.windows(), read.freezes());
 
-        assertThat(calendars.of(clusters.get(0))).isSameAs(OpenTimes.ALWAYS);
-        assertThat(calendars.of(clusters.get(1)).isAlways()).isFalse();
+        assertThat(calendars.openTimesFor(clusters.get(0))).isSameAs(OpenTimes.ALWAYS);
+        assertThat(calendars.openTimesFor(clusters.get(1)).isAlways()).isFalse();
     }
 }

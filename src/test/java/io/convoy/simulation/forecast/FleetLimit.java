@@ -1,8 +1,8 @@
 package io.convoy.simulation.forecast;
 
 import io.convoy.audit.AuditAction;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.model.Member;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.ProgramMember;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ final class FleetLimit {
      * Returns the highest number of clusters that were migrating or soaking at once. The test fails if a cluster has
      * two runs at the same time.
      */
-    static int mostAtOnce(Roster roster, List<AuditAction> acts) {
+    static int mostAtOnce(ProgramRoster roster, List<AuditAction> acts) {
         Map<String, Instant> soaking = new HashMap<>();
         Set<String> moving = new HashSet<>();
         int most = 0;
@@ -41,10 +41,10 @@ final class FleetLimit {
         return most;
     }
 
-    private static java.time.Duration soak(Roster roster, String cluster) {
-        return roster.find(new io.convoy.base.ClusterName(cluster))
-                .map(Member::wave)
+    private static java.time.Duration soak(ProgramRoster roster, String cluster) {
+        return roster.findMember(new io.convoy.base.ClusterName(cluster))
+                .map(ProgramMember::wave)
                 .orElseThrow()
-                .clusterSoaking();
+                .clusterSoakDuration();
     }
 }

@@ -3,12 +3,12 @@ package io.convoy.simulation.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Subject;
-import io.convoy.program.selection.Traits;
-import io.convoy.simulation.run.Odds;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.ClusterTraits;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,26 +24,26 @@ class ForecastTest {
 
     @Test
     void aProgramOfWhichAClusterNeverStartsNeverEnds() {
-        Roster roster = Roster.of(ProgramForm.read("""
+        ProgramRoster roster = ProgramRoster.of(ProgramSerializer.parse("""
                         limits: {rules: [{by: fleet, nodes: 4}]}
                         waves: [{name: small, clusters: [blog]}, {name: large, clusters: [orders]}]
                         """), List.of(cluster("blog", 3), cluster("orders", 12)));
-        Scenario scenario = Scenario.whole(roster, NOW, Odds.NONE);
+        Scenario scenario = Scenario.fromStart(roster, NOW, RandomnessModel.DETERMINISTIC);
 
-        Forecast forecast = Forecast.of(scenario, 10, 1, () -> {});
+        MonteCarloForecast forecast = MonteCarloForecast.of(scenario, 10, 1, () -> {});
 
         assertThat(forecast.end().p50()).isEqualTo(Instant.MAX);
         assertThat(half(forecast, "large")).isEqualTo(Instant.MAX);
         assertThat(half(forecast, "small")).isAfter(NOW).isBefore(NOW.plus(Duration.ofDays(2)));
-        assertThat(Rehearsal.of(scenario, 1).left().get("orders")).contains("raise the limit");
+        assertThat(DetailedSimulation.of(scenario, 1).unfinishedReasons().get("orders")).contains("raise the limit");
     }
 
-    private static Instant half(Forecast forecast, String wave) {
+    private static Instant half(MonteCarloForecast forecast, String wave) {
         return Objects.requireNonNull(forecast.waves().get(wave)).p50();
     }
 
-    private static Subject cluster(String name, int nodes) {
-        Traits traits = new Traits(Map.of(Dimension.FLEET, Set.of("fleet")));
-        return new Subject(new ClusterName(name), traits, nodes, 1L << 30, Duration.ofHours(1));
+    private static SchedulingSubject cluster(String name, int nodes) {
+        ClusterTraits traits = new ClusterTraits(Map.of(Dimension.FLEET, Set.of("fleet")));
+        return new SchedulingSubject(new ClusterName(name), traits, nodes, 1L << 30, Duration.ofHours(1));
     }
 }

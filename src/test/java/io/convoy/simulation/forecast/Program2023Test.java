@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.base.Refusal;
 import io.convoy.chart.SimulationChart;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.DurationModel;
-import io.convoy.simulation.run.Odds;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
 import io.convoy.simulation.run.Scenario;
-import io.convoy.simulation.run.Simulated;
+import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
 import java.time.Instant;
 import java.util.List;
@@ -24,23 +24,23 @@ class Program2023Test {
 
     @Test
     void movesTheWholeFleetInNineMonths() {
-        Rehearsal expected = Rehearsal.of(Program2023.scenario(Program2023.program(), Odds.NONE), 1);
+        DetailedSimulation expected = DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
 
-        assertThat(expected.left()).isEmpty();
-        assertThat(expected.outcome().roster().size()).isEqualTo(212);
-        assertThat(expected.outcome().end()).isBetween(Instant.parse("2023-10-15T00:00:00Z"), NINE_MONTHS_LATER);
-        assertThat(FleetLimit.mostAtOnce(expected.outcome().roster(), expected.acts()))
+        assertThat(expected.unfinishedReasons()).isEmpty();
+        assertThat(expected.result().roster().size()).isEqualTo(212);
+        assertThat(expected.result().lastEnd()).isBetween(Instant.parse("2023-10-15T00:00:00Z"), NINE_MONTHS_LATER);
+        assertThat(FleetLimit.mostAtOnce(expected.result().roster(), expected.auditActions()))
                 .isBetween(5, 10);
     }
 
     @Test
     void itsCriticalChainLeadsFromTheBeginToTheEnd() {
-        Rehearsal expected = Rehearsal.of(Program2023.scenario(Program2023.program(), Odds.NONE), 1);
-        List<ChainLink> chain = expected.chain();
+        DetailedSimulation expected = DetailedSimulation.of(Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC), 1);
+        List<ChainLink> chain = expected.criticalChain();
 
         assertThat(chain.get(0).start()).isBefore(Program2023.BEGIN.plusSeconds(86_400));
         assertThat(chain.get(chain.size() - 1).end())
-                .isEqualTo(expected.outcome().end());
+                .isEqualTo(expected.result().lastEnd());
         for (int place = 1; place < chain.size(); place++) {
             assertThat(chain.get(place).start())
                     .isAfterOrEqualTo(chain.get(place - 1).end());
@@ -53,11 +53,11 @@ class Program2023Test {
 
     @Test
     void itsForecastIsTheSameForTheSameSeed() {
-        Scenario scenario = Program2023.scenario(Program2023.program(), Odds.USUAL);
+        Scenario scenario = Program2023.scenario(Program2023.program(), RandomnessModel.DEFAULT);
 
-        Forecast forecast = Forecast.of(scenario, 10, 3, () -> {});
+        MonteCarloForecast forecast = MonteCarloForecast.of(scenario, 10, 3, () -> {});
 
-        assertThat(forecast).isEqualTo(Forecast.of(scenario, 10, 3, () -> {}));
+        assertThat(forecast).isEqualTo(MonteCarloForecast.of(scenario, 10, 3, () -> {}));
         assertThat(forecast.end().p50()).isBeforeOrEqualTo(forecast.end().p80());
         assertThat(forecast.end().p80()).isBeforeOrEqualTo(forecast.end().p90());
         assertThat(forecast.waves().keySet()).startsWith("pilots").hasSize(6);
@@ -67,32 +67,32 @@ class Program2023Test {
     void whatIfChangesOneThing() {
         Program program = Program2023.program();
 
-        assertThat(WhatIf.changed(program, "limits.clusters=12").limits().clusters())
+        assertThat(ProgramPatcher.applyChange(program, "limits.clusters=12").limits().clusters())
                 .contains(12);
-        assertThat(WhatIf.changed(program, "freezes=[]").freezes()).isEmpty();
-        assertThatThrownBy(() -> WhatIf.changed(program, "waves.77.soak=P1D"))
+        assertThat(ProgramPatcher.applyChange(program, "freezes=[]").freezes()).isEmpty();
+        assertThatThrownBy(() -> ProgramPatcher.applyChange(program, "waves.77.soak=P1D"))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("no '77'");
-        assertThatThrownBy(() -> WhatIf.changed(program, "limits.clusters=0")).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> ProgramPatcher.applyChange(program, "limits.clusters=0")).isInstanceOf(Refusal.class);
     }
 
     @Test
     void aProposalTakesEachClusterAndEnds() {
-        Program proposed = Proposal.of(Program2023.fleet(DurationModel.USUAL));
-        Simulated simulated = Simulator.run(Program2023.scenario(proposed, Odds.NONE), 1);
+        Program proposed = ProgramProposer.propose(Program2023.fleet(DurationModel.DEFAULT));
+        SimulationResult simulated = Simulator.simulate(Program2023.scenario(proposed, RandomnessModel.DETERMINISTIC), 1);
 
-        assertThat(ProgramForm.read(ProgramForm.yaml(proposed))).isEqualTo(proposed);
+        assertThat(ProgramSerializer.parse(ProgramSerializer.toYaml(proposed))).isEqualTo(proposed);
         assertThat(simulated.roster().size()).isEqualTo(212);
-        assertThat(simulated.left()).isEmpty();
+        assertThat(simulated.unfinished()).isEmpty();
         assertThat(sharedZooKeepersInSeveralWaves(simulated.roster())).isEmpty();
     }
 
-    private static List<String> sharedZooKeepersInSeveralWaves(Roster roster) {
+    private static List<String> sharedZooKeepersInSeveralWaves(ProgramRoster roster) {
         return roster.members().stream()
                 .collect(java.util.stream.Collectors.groupingBy(
                         member -> member.subject()
                                 .traits()
-                                .in(io.convoy.program.selection.Dimension.ZOOKEEPER)
+                                .valuesIn(io.convoy.program.selection.Dimension.ZOOKEEPER)
                                 .toString(),
                         java.util.stream.Collectors.mapping(
                                 member -> member.wave().name(), java.util.stream.Collectors.toSet())))

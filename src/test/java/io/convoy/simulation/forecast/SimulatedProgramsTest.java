@@ -7,14 +7,14 @@ import io.convoy.audit.AuditEntry;
 import io.convoy.base.Digest;
 import io.convoy.history.rules.HistoryCheck;
 import io.convoy.history.rules.HistoryReport;
-import io.convoy.program.decide.Admission;
-import io.convoy.program.decide.Decision;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.decide.Situation;
-import io.convoy.simulation.run.Chronicle;
+import io.convoy.program.decide.ClusterAdmission;
+import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.simulation.run.SimulationListener;
 import io.convoy.simulation.run.RandomPrograms;
 import io.convoy.simulation.run.Scenario;
-import io.convoy.simulation.run.Simulated;
+import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -32,11 +32,11 @@ class SimulatedProgramsTest {
     private static final Digest NO_CHAIN = Digest.of("simulated");
 
     /** Nothing could start that was not started, at any instant. */
-    private record NothingIdle(Roster roster) implements Chronicle {
+    private record NothingIdle(ProgramRoster roster) implements SimulationListener {
         @Override
-        public void settled(Situation situation) {
-            List<Decision> idle = Admission.decide(roster, situation).stream()
-                    .filter(Decision.Start.class::isInstance)
+        public void onInstantSettled(ProgramSituation situation) {
+            List<AdmissionDecision> idle = ClusterAdmission.decideAll(roster, situation).stream()
+                    .filter(AdmissionDecision.Start.class::isInstance)
                     .toList();
             if (!idle.isEmpty()) {
                 throw new AssertionError("Could start at " + situation.now() + " and did not: " + idle);
@@ -63,18 +63,18 @@ class SimulatedProgramsTest {
     private static boolean endsAsItShould(long seed) {
         try {
             Scenario scenario = RandomPrograms.of(seed);
-            AuditTrail trail = new AuditTrail(scenario.roster(), scenario.odds().tempo());
-            Chronicle both = new Chronicles(List.of(trail, new NothingIdle(scenario.roster())));
-            Simulated simulated = Simulator.run(scenario, seed, both);
-            checkLimit(scenario.roster(), trail.acts());
-            checkHistory(trail.acts());
-            return simulated.left().isEmpty();
+            SimulatedAuditLog trail = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
+            SimulationListener both = new CompositeSimulationListener(List.of(trail, new NothingIdle(scenario.roster())));
+            SimulationResult simulated = Simulator.simulate(scenario, seed, both);
+            checkLimit(scenario.roster(), trail.actions());
+            checkHistory(trail.actions());
+            return simulated.unfinished().isEmpty();
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError("Program of seed " + seed + "; replay it with -Dconvoy.seed=" + seed, e);
         }
     }
 
-    private static void checkLimit(Roster roster, List<AuditAction> acts) {
+    private static void checkLimit(ProgramRoster roster, List<AuditAction> acts) {
         int most = roster.program().limits().clusters().orElseThrow();
         assertThat(FleetLimit.mostAtOnce(roster, acts)).isLessThanOrEqualTo(most);
     }
@@ -85,7 +85,7 @@ class SimulatedProgramsTest {
         for (AuditAction act : acts) {
             check.add(new AuditEntry(++sequence, act, NO_CHAIN, NO_CHAIN));
         }
-        HistoryReport report = check.report(acts.get(acts.size() - 1).at());
+        HistoryReport report = check.createReport(acts.get(acts.size() - 1).at());
         assertThat(report.violations()).isEmpty();
         assertThat(report.starts())
                 .isEqualTo(acts.stream()
@@ -94,8 +94,8 @@ class SimulatedProgramsTest {
     }
 
     private static List<AuditAction> history(Scenario scenario, long seed) {
-        AuditTrail trail = new AuditTrail(scenario.roster(), scenario.odds().tempo());
-        Simulator.run(scenario, seed, trail);
-        return trail.acts();
+        SimulatedAuditLog trail = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
+        Simulator.simulate(scenario, seed, trail);
+        return trail.actions();
     }
 }

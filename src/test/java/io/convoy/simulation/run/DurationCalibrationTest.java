@@ -15,9 +15,9 @@ class DurationCalibrationTest {
 
     @Test
     void aStepThatMayNotBeInterruptedIsGivenTwiceItsTimeUntilEnoughHaveFinished() {
-        assertThat(DurationCalibration.AS_EXPECTED.longest(HOUR)).isEqualTo(Duration.ofHours(2));
-        assertThat(DurationCalibration.learned(List.of(1.0), Collections.nCopies(19, 3.0))
-                        .longest(HOUR))
+        assertThat(DurationCalibration.AS_EXPECTED.p90Duration(HOUR)).isEqualTo(Duration.ofHours(2));
+        assertThat(DurationCalibration.fromObservedRatios(List.of(1.0), Collections.nCopies(19, 3.0))
+                        .p90Duration(HOUR))
                 .isEqualTo(Duration.ofHours(2));
     }
 
@@ -26,26 +26,26 @@ class DurationCalibrationTest {
         List<Double> atomic = new ArrayList<>(Collections.nCopies(18, 1.1));
         atomic.addAll(List.of(1.5, 9.0));
 
-        assertThat(DurationCalibration.learned(atomic, atomic).longest(HOUR)).isEqualTo(Duration.ofMinutes(66));
+        assertThat(DurationCalibration.fromObservedRatios(atomic, atomic).p90Duration(HOUR)).isEqualTo(Duration.ofMinutes(66));
 
         atomic.set(0, 1.5);
 
-        assertThat(DurationCalibration.learned(atomic, atomic).longest(HOUR)).isEqualTo(Duration.ofMinutes(90));
+        assertThat(DurationCalibration.fromObservedRatios(atomic, atomic).p90Duration(HOUR)).isEqualTo(Duration.ofMinutes(90));
     }
 
     @Test
     void itIsNeverGivenLessThanExpected() {
-        assertThat(DurationCalibration.learned(List.of(), Collections.nCopies(50, 0.1))
-                        .longest(HOUR))
+        assertThat(DurationCalibration.fromObservedRatios(List.of(), Collections.nCopies(50, 0.1))
+                        .p90Duration(HOUR))
                 .isEqualTo(Duration.ofHours(2));
-        assertThat(DurationCalibration.learned(List.of(0.1), Collections.nCopies(50, 0.1))
-                        .longest(HOUR))
+        assertThat(DurationCalibration.fromObservedRatios(List.of(0.1), Collections.nCopies(50, 0.1))
+                        .p90Duration(HOUR))
                 .isEqualTo(HOUR);
     }
 
     @Test
     void theMedianIsTheMiddleOfWhatStepsHaveTaken() {
-        DurationCalibration tempo = DurationCalibration.learned(List.of(1.0, 2.0, 4.0), List.of());
+        DurationCalibration tempo = DurationCalibration.fromObservedRatios(List.of(1.0, 2.0, 4.0), List.of());
 
         assertThat(tempo.median()).isCloseTo(2, within(1e-9));
         assertThat(tempo.p90()).isGreaterThan(2);

@@ -1,8 +1,8 @@
 package io.convoy.simulation.run;
 
-import io.convoy.program.model.Bound;
-import io.convoy.program.model.Measure;
-import io.convoy.program.model.Member;
+import io.convoy.program.model.LimitBound;
+import io.convoy.program.model.LimitMeasure;
+import io.convoy.program.model.ProgramMember;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +21,16 @@ final class LowerBound {
     static long of(Scenario scenario) {
         double longest = 0;
         Map<String, Double> energies = new HashMap<>();
-        List<Bound> bounds = scenario.roster().program().limits().bounds();
-        for (Member member : scenario.roster().members()) {
-            if (bounds.stream().anyMatch(bound -> taken(bound, member) > bound.most())) {
+        List<LimitBound> bounds = scenario.roster().program().limits().bounds();
+        for (ProgramMember member : scenario.roster().members()) {
+            if (bounds.stream().anyMatch(bound -> taken(bound, member) > bound.max())) {
                 continue;
             }
-            double seconds = scenario.courses().get(member.place()).expected().toSeconds();
+            double seconds = scenario.schedules().get(member.place()).expectedDuration().toSeconds();
             longest = Math.max(longest, seconds);
-            for (Bound bound : bounds) {
-                for (String value : member.subject().traits().in(bound.by())) {
-                    double part = taken(bound, member) * seconds / bound.most();
+            for (LimitBound bound : bounds) {
+                for (String value : member.subject().traits().valuesIn(bound.dimension())) {
+                    double part = taken(bound, member) * seconds / bound.max();
                     energies.merge(bound + value, part, Double::sum);
                 }
             }
@@ -42,7 +42,7 @@ final class LowerBound {
         return Math.round(Math.max(longest, most));
     }
 
-    private static double taken(Bound bound, Member member) {
-        return bound.measure() == Measure.NODES ? member.subject().nodes() : 1;
+    private static double taken(LimitBound bound, ProgramMember member) {
+        return bound.measure() == LimitMeasure.NODES ? member.subject().nodes() : 1;
     }
 }

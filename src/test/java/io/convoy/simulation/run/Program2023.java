@@ -4,11 +4,11 @@ import io.convoy.base.ByteSize;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.DurationModel;
-import io.convoy.program.selection.Subject;
+import io.convoy.program.selection.SchedulingSubject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,19 +24,19 @@ public final class Program2023 {
     private Program2023() {}
 
     public static Program program() {
-        return ProgramForm.read(new String(bytes("program-2023.yaml"), java.nio.charset.StandardCharsets.UTF_8));
+        return ProgramSerializer.parse(new String(bytes("program-2023.yaml"), java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    public static List<Subject> fleet(DurationModel pace) {
+    public static List<SchedulingSubject> fleet(DurationModel pace) {
         Fleet fleet = new InventoryReader(ByteSize.parse("10MiB"))
                 .readFleet(bytes("fleet-2023.yaml"), ImportFormat.YAML, Fleet.DEFAULT_NAME);
         return fleet.clusters().stream()
-                .map(cluster -> Subject.of(cluster, pace))
+                .map(cluster -> SchedulingSubject.of(cluster, pace))
                 .toList();
     }
 
-    public static Scenario scenario(Program program, Odds odds) {
-        return Scenario.whole(Roster.of(program, fleet(program.paceOrUsual())), BEGIN, odds);
+    public static Scenario scenario(Program program, RandomnessModel odds) {
+        return Scenario.fromStart(ProgramRoster.of(program, fleet(program.durationModelOrDefault())), BEGIN, odds);
     }
 
     private static byte[] bytes(String name) {

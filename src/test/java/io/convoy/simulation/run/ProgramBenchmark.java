@@ -1,15 +1,15 @@
 package io.convoy.simulation.run;
 
 import io.convoy.base.ClusterName;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
-import io.convoy.program.model.Member;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Subject;
-import io.convoy.program.selection.Traits;
-import io.convoy.simulation.forecast.Forecast;
-import io.convoy.simulation.forecast.OrderSearch;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.ClusterTraits;
+import io.convoy.simulation.forecast.MonteCarloForecast;
+import io.convoy.simulation.forecast.ClusterOrderOptimizer;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,17 +38,17 @@ class ProgramBenchmark {
         double[] longestFirst = new double[200];
         double[] millis = new double[200];
         for (int seed = 0; seed < ratios.length; seed++) {
-            Roster roster = roster(seed, 500);
-            Scenario scenario = Scenario.whole(roster, BEGIN, Odds.NONE);
+            ProgramRoster roster = roster(seed, 500);
+            Scenario scenario = Scenario.fromStart(roster, BEGIN, RandomnessModel.DETERMINISTIC);
             long bound = LowerBound.of(scenario);
-            longestFirst[seed] = (double) Simulator.run(scenario, seed).length().toSeconds() / bound;
-            List<Subject> fleet = roster.members().stream().map(Member::subject).toList();
+            longestFirst[seed] = (double) Simulator.simulate(scenario, seed).duration().toSeconds() / bound;
+            List<SchedulingSubject> fleet = roster.members().stream().map(ProgramMember::subject).toList();
             long before = cpu();
-            Program found = OrderSearch.soonest(roster.program(), fleet, BEGIN);
+            Program found = ClusterOrderOptimizer.optimize(roster.program(), fleet, BEGIN);
             millis[seed] = (cpu() - before) / 1e6;
             ratios[seed] = seconds(found, fleet) / bound;
-            Program always = roster.program().with(List.of(), List.of());
-            windowless[seed] = seconds(OrderSearch.soonest(always, fleet, BEGIN), fleet) / bound;
+            Program always = roster.program().withWindowsAndFreezes(List.of(), List.of());
+            windowless[seed] = seconds(ClusterOrderOptimizer.optimize(always, fleet, BEGIN), fleet) / bound;
         }
         tell("makespan / lower bound, longest first", longestFirst);
         tell("makespan / lower bound, the order that was found", ratios);
@@ -56,9 +56,9 @@ class ProgramBenchmark {
         tell("processor time of the search, ms", millis);
     }
 
-    private static double seconds(Program program, List<Subject> fleet) {
-        Scenario scenario = Scenario.whole(Roster.of(program, fleet), BEGIN, Odds.NONE);
-        return Simulator.run(scenario, 1).length().toSeconds();
+    private static double seconds(Program program, List<SchedulingSubject> fleet) {
+        Scenario scenario = Scenario.fromStart(ProgramRoster.of(program, fleet), BEGIN, RandomnessModel.DETERMINISTIC);
+        return Simulator.simulate(scenario, 1).duration().toSeconds();
     }
 
     private static void tell(String what, double[] figures) {
@@ -69,11 +69,11 @@ class ProgramBenchmark {
 
     @Test
     void forecastOfTheFleetOf2023() {
-        Scenario scenario = Program2023.scenario(Program2023.program(), Odds.USUAL);
+        Scenario scenario = Program2023.scenario(Program2023.program(), RandomnessModel.DEFAULT);
         for (int round = 0; round < 3; round++) {
             long wall = System.nanoTime();
             long before = processCpu();
-            Forecast forecast = Forecast.of(scenario, 1000, 1 + round, () -> {});
+            MonteCarloForecast forecast = MonteCarloForecast.of(scenario, 1000, 1 + round, () -> {});
             System.out.printf(
                     "1,000 runs: %.1f s, processor time %.1f s, P90 %s%n",
                     (System.nanoTime() - wall) / 1e9,
@@ -84,34 +84,34 @@ class ProgramBenchmark {
 
     @Test
     void coverageOfTheNinetiethPercentile() {
-        Scenario scenario = Program2023.scenario(Program2023.program(), Odds.USUAL);
-        Instant p90 = Forecast.of(scenario, 1000, 1, () -> {}).end().p90();
+        Scenario scenario = Program2023.scenario(Program2023.program(), RandomnessModel.DEFAULT);
+        Instant p90 = MonteCarloForecast.of(scenario, 1000, 1, () -> {}).end().p90();
         long within = LongStream.range(0, 1000)
                 .parallel()
-                .filter(seed -> !Simulator.run(scenario, 1_000_000 + seed).end().isAfter(p90))
+                .filter(seed -> !Simulator.simulate(scenario, 1_000_000 + seed).lastEnd().isAfter(p90))
                 .count();
         System.out.printf("P90 covers %.1f %% of 1,000 other outcomes%n", within / 10.0);
     }
 
     @Test
     void tenThousandClusters() {
-        Roster roster = roster(1, 10_000);
+        ProgramRoster roster = roster(1, 10_000);
         System.gc();
-        Scenario scenario = Scenario.whole(roster, BEGIN, Odds.NONE);
+        Scenario scenario = Scenario.fromStart(roster, BEGIN, RandomnessModel.DETERMINISTIC);
         long before = cpu();
-        Simulated simulated = Simulator.run(scenario, 1);
+        SimulationResult simulated = Simulator.simulate(scenario, 1);
         System.out.printf(
                 "10,000 clusters: %.1f s of processor time, %d MiB heap used, %d days%n",
                 (cpu() - before) / 1e9,
                 (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) >> 20,
-                simulated.length().toDays());
+                simulated.duration().toDays());
     }
 
     /** Returns a random fleet under a program with five limits. The clusters of one team have nightly windows. */
-    static Roster roster(long seed, int clusters) {
+    static ProgramRoster roster(long seed, int clusters) {
         SplittableRandom random = new SplittableRandom(seed);
         int many = clusters / 25;
-        Program program = ProgramForm.read("""
+        Program program = ProgramSerializer.parse("""
                 limits:
                   clusters: %d
                   rules:
@@ -122,14 +122,14 @@ class ProgramBenchmark {
                 windows: [{name: nights, select: team=team0, timeZone: Europe/Berlin, from: "20:00", to: "08:00"}]
                 waves: [{name: all, select: "", order: LONGEST_FIRST}]
                 """.formatted(many, many / 4, Math.max(2, many / 6), many * 12));
-        List<Subject> fleet = new ArrayList<>();
+        List<SchedulingSubject> fleet = new ArrayList<>();
         for (int number = 0; number < clusters; number++) {
             fleet.add(subject(number, random));
         }
-        return Roster.of(program, fleet);
+        return ProgramRoster.of(program, fleet);
     }
 
-    private static Subject subject(int number, SplittableRandom random) {
+    private static SchedulingSubject subject(int number, SplittableRandom random) {
         Map<Dimension, Set<String>> traits = new HashMap<>();
         traits.put(Dimension.FLEET, Set.of("fleet"));
         traits.put(Dimension.KIND, Set.of("kafka"));
@@ -138,9 +138,9 @@ class ProgramBenchmark {
         traits.put(Dimension.ZOOKEEPER, Set.of("zk" + (number % 7 == 0 ? random.nextInt(10) : 100 + number)));
         int nodes = 3 + (int) (Math.exp(random.nextGaussian()) * 6);
         long bytes = (long) (nodes * (200L << 30) * Math.exp(0.8 * random.nextGaussian()));
-        io.convoy.program.selection.DurationModel pace = io.convoy.program.selection.DurationModel.USUAL;
-        Duration expected = pace.beforeData().plus(pace.streaming(nodes, bytes)).plus(pace.afterData());
-        return new Subject(new ClusterName("c" + number), new Traits(traits), nodes, bytes, expected);
+        io.convoy.program.selection.DurationModel pace = io.convoy.program.selection.DurationModel.DEFAULT;
+        Duration expected = pace.preparationTime().plus(pace.estimateStreaming(nodes, bytes)).plus(pace.completionTime());
+        return new SchedulingSubject(new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, expected);
     }
 
     private static long cpu() {

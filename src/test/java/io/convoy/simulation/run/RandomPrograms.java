@@ -3,12 +3,12 @@ package io.convoy.simulation.run;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.Dimension;
-import io.convoy.program.selection.Subject;
-import io.convoy.program.selection.Traits;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.selection.ClusterTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,20 +38,20 @@ public final class RandomPrograms {
     }
 
     private Scenario scenario() {
-        List<Subject> fleet = new ArrayList<>();
+        List<SchedulingSubject> fleet = new ArrayList<>();
         int clusters = 5 + random.nextInt(21);
         for (int number = 0; number < clusters; number++) {
             fleet.add(subject(number));
         }
-        Program program = ProgramForm.read(program());
-        Troubles troubles =
-                new Troubles(random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
-        Odds odds =
-                new Odds(random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), troubles);
-        return Scenario.whole(Roster.of(program, fleet), BEGIN, odds).with(interventions());
+        Program program = ProgramSerializer.parse(program());
+        FailureModel troubles =
+                new FailureModel(random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
+        RandomnessModel odds =
+                new RandomnessModel(random.nextInt(4) > 0, new DurationCalibration(1, 1.2, 1 + 2 * random.nextDouble()), troubles);
+        return Scenario.fromStart(ProgramRoster.of(program, fleet), BEGIN, odds).withInterventions(interventions());
     }
 
-    private Subject subject(int number) {
+    private SchedulingSubject subject(int number) {
         Map<Dimension, Set<String>> traits = new HashMap<>();
         traits.put(Dimension.FLEET, Set.of("fleet"));
         traits.put(Dimension.KIND, Set.of(random.nextBoolean() ? "kafka" : "cassandra"));
@@ -62,7 +62,7 @@ public final class RandomPrograms {
         traits.put(Dimension.ZOOKEEPER, Set.of("zk" + random.nextInt(6)));
         int nodes = 3 + random.nextInt(20);
         long bytes = (1L << 30) * random.nextInt(4000);
-        return new Subject(new ClusterName("c" + number), new Traits(traits), nodes, bytes, Duration.ofHours(6));
+        return new SchedulingSubject(new ClusterName("c" + number), new ClusterTraits(traits), nodes, bytes, Duration.ofHours(6));
     }
 
     private String program() {

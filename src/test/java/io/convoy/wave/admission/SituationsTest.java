@@ -14,8 +14,8 @@ import io.convoy.execution.store.RunStore;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.program.decide.ClusterProgress;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.wave.PretendedFleet;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -33,13 +33,13 @@ class SituationsTest {
     private static final Duration LENGTH = Duration.ofMinutes(1);
     private static final RunState STUCK = new RunState.NeedsAttention(1, RunState.Direction.FORWARD, "stuck");
 
-    private final Situations situations;
-    private final Rosters rosters;
+    private final SituationReader situations;
+    private final RosterCache rosters;
     private final RunStore runs;
     private final PretendedFleet fleet;
     private final Clock clock;
 
-    SituationsTest(Situations situations, Rosters rosters, RunStore runs, PretendedFleet fleet, Clock clock) {
+    SituationsTest(SituationReader situations, RosterCache rosters, RunStore runs, PretendedFleet fleet, Clock clock) {
         this.situations = situations;
         this.rosters = rosters;
         this.runs = runs;
@@ -56,13 +56,13 @@ class SituationsTest {
     void aClusterWaitsForItsImportItsPlanAndItsApproval() {
         ClusterName cluster = fleet.imported(1, LENGTH).get(0);
 
-        assertThat(progress(new ClusterName("nowhere")).obstacle().orElseThrow())
+        assertThat(progress(new ClusterName("nowhere")).planProblem().orElseThrow())
                 .contains("not in the inventory");
-        assertThat(progress(cluster).obstacle().orElseThrow()).contains("has no plan");
+        assertThat(progress(cluster).planProblem().orElseThrow()).contains("has no plan");
         PlanRevision plan = fleet.plan(cluster);
-        assertThat(progress(cluster).obstacle().orElseThrow()).contains("not approved");
+        assertThat(progress(cluster).planProblem().orElseThrow()).contains("not approved");
         fleet.approve(plan);
-        assertThat(progress(cluster)).isEqualTo(ClusterProgress.waiting(java.util.Optional.empty()));
+        assertThat(progress(cluster)).isEqualTo(ClusterProgress.notStarted(java.util.Optional.empty()));
     }
 
     @Test
@@ -94,8 +94,8 @@ class SituationsTest {
         // Of a run whose plan is not there the worst is assumed.
         ranInto(STUCK, cluster);
 
-        assertThat(progress(cluster, "clusters: 1").pastReturn()).isFalse();
-        assertThat(progress(cluster, "rules: [{by: fleet, pastReturn: 1}]").pastReturn())
+        assertThat(progress(cluster, "clusters: 1").pastPointOfNoReturn()).isFalse();
+        assertThat(progress(cluster, "rules: [{by: fleet, pastReturn: 1}]").pastPointOfNoReturn())
                 .isTrue();
     }
 
@@ -106,8 +106,8 @@ class SituationsTest {
     private ClusterProgress progress(ClusterName cluster, String limits) {
         String program = "limits: {%s}\nwaves: [{name: asked, clusters: [%s]}]".formatted(limits, cluster);
         return inTransaction(() -> {
-            Roster roster = rosters.of(ProgramForm.read(program));
-            return situations.of(roster).standings().get(0);
+            ProgramRoster roster = rosters.buildRoster(ProgramSerializer.parse(program));
+            return situations.readSituation(roster).clusterProgress().get(0);
         });
     }
 

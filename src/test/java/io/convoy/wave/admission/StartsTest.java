@@ -11,7 +11,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.execution.run.RunState;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.PretendedFleet;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
@@ -29,13 +29,13 @@ class StartsTest {
     private static final Duration FOR_EVER = Duration.ofHours(1);
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    private final Waves waves;
+    private final WaveService waves;
     private final WaveReports reports;
-    private final Holds holds;
+    private final HoldService holds;
     private final AuditLog audit;
     private final PretendedFleet fleet;
 
-    StartsTest(Waves waves, WaveReports reports, Holds holds, AuditLog audit, PretendedFleet fleet) {
+    StartsTest(WaveService waves, WaveReports reports, HoldService holds, AuditLog audit, PretendedFleet fleet) {
         this.waves = waves;
         this.reports = reports;
         this.holds = holds;
@@ -45,7 +45,7 @@ class StartsTest {
 
     @AfterEach
     void forgetTheProgram() {
-        waves.abort("starting", ANN);
+        waves.abortWave("starting", ANN);
         fleet.end();
         ProgramCalls.put("{}").then().statusCode(200);
     }
@@ -57,7 +57,7 @@ class StartsTest {
         program("limits: {clusters: 2}", unapproved, ready.get(0), ready.get(1), ready.get(2));
         assertThat(kinds()).containsOnly("WAVE_STANDS");
 
-        waves.start("starting", ANN);
+        waves.startWave("starting", ANN);
 
         await().atMost(SOON).until(() -> kinds().equals(List.of("UNREADY", "AT_LIMIT")));
         // One that may start waits for nothing, also in the moment before it does.
@@ -74,7 +74,7 @@ class StartsTest {
         List<ClusterName> clusters = fleet.approved(3, Duration.ofMillis(50));
         program("limits: {clusters: 1}", clusters.toArray(ClusterName[]::new));
 
-        waves.start("starting", ANN);
+        waves.startWave("starting", ANN);
 
         await().atMost(SOON).until(() -> clusters.stream().allMatch(cluster -> fleet.state(cluster)
                 .filter(RunState.Succeeded.class::isInstance)
@@ -86,15 +86,15 @@ class StartsTest {
         ClusterName cluster = fleet.approved(1, FOR_EVER).get(0);
         program("", cluster);
         HoldScope scope = HoldScope.parse("region:" + fleet.region());
-        holds.set(scope, "look", Optional.empty(), false, ANN);
+        holds.setHold(scope, "look", Optional.empty(), false, ANN);
 
-        waves.start("starting", ANN);
+        waves.startWave("starting", ANN);
 
         await().during(Duration.ofSeconds(2))
                 .atMost(SOON)
                 .until(() ->
                         kinds().equals(List.of("HELD")) && fleet.state(cluster).isEmpty());
-        holds.remove(scope, ANN);
+        holds.removeHold(scope, ANN);
         await().atMost(SOON).until(() -> fleet.state(cluster).isPresent());
     }
 
@@ -102,13 +102,13 @@ class StartsTest {
     void aWaveThatIsPausedKeepsItsRunsWhereTheyAreUntilItIsResumed() {
         ClusterName cluster = fleet.approved(1, FOR_EVER).get(0);
         program("", cluster);
-        waves.start("starting", ANN);
+        waves.startWave("starting", ANN);
         await().atMost(SOON).until(() -> fleet.state(cluster).isPresent());
 
-        waves.pause("starting", ANN);
+        waves.pauseWave("starting", ANN);
 
         await().atMost(SOON).until(() -> fleet.state(cluster).orElseThrow() instanceof RunState.Paused);
-        waves.resume("starting", ANN);
+        waves.resumeWave("starting", ANN);
         await().atMost(SOON).until(() -> fleet.state(cluster).orElseThrow().isDriven());
     }
 
@@ -120,7 +120,7 @@ class StartsTest {
 
     /** What keeps those that have not started, in their order. */
     private List<String> kinds() {
-        return reports.all().get(0).clusters().stream()
+        return reports.listReports().get(0).clusters().stream()
                 .flatMap(cluster -> cluster.waitsFor().stream())
                 .map(WaveReports.Waits::kind)
                 .collect(Collectors.toList());

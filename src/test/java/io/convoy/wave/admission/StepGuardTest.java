@@ -22,7 +22,7 @@ import io.convoy.plan.model.Step;
 import io.convoy.plan.model.Undo;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.PretendedFleet;
-import io.convoy.wave.people.Holds;
+import io.convoy.wave.people.HoldService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Clock;
@@ -43,8 +43,8 @@ class StepGuardTest {
     private static final Step DECOMMISSION = new DecommissionNode("10.0.0.1", "old", false);
     private static final Step NO_RETURN = new PointOfNoReturn("No way back.");
 
-    private final StepGuard guard;
-    private final Holds holds;
+    private final ProgramStartPermission guard;
+    private final HoldService holds;
     private final RunStore runs;
     private final PretendedFleet fleet;
     private final Clock clock;
@@ -52,7 +52,7 @@ class StepGuardTest {
     private ClusterName cluster = new ClusterName("cluster");
     private ClusterName other = new ClusterName("other");
 
-    StepGuardTest(StepGuard guard, Holds holds, RunStore runs, PretendedFleet fleet, Clock clock) {
+    StepGuardTest(ProgramStartPermission guard, HoldService holds, RunStore runs, PretendedFleet fleet, Clock clock) {
         this.guard = guard;
         this.holds = holds;
         this.runs = runs;
@@ -84,7 +84,7 @@ class StepGuardTest {
 
             assertThat(kept(cluster, next(GATE))).as(scope).hasValue("Held (" + scope + ") by ann: look");
             assertThat(kept(other, next(GATE)).isPresent()).as(scope).isEqualTo(holdsBoth);
-            holds.remove(HoldScope.parse(scope), ANN);
+            holds.removeHold(HoldScope.parse(scope), ANN);
         }
         assertThat(kept(cluster, next(GATE))).isEmpty();
     }
@@ -96,7 +96,7 @@ class StepGuardTest {
 
         assertThat(kept(cluster, next(GATE))).isPresent();
 
-        holds.remove(HoldScope.parse("cluster:" + cluster), ANN);
+        holds.removeHold(HoldScope.parse("cluster:" + cluster), ANN);
         assertThat(kept(cluster, next(GATE))).isEmpty();
     }
 
@@ -108,7 +108,7 @@ class StepGuardTest {
         assertThat(kept(cluster, step(DECOMMISSION, Direction.FORWARD, true))).isEmpty();
         assertThat(kept(cluster, step(GATE, Direction.FORWARD, true))).isPresent();
 
-        holds.remove(HoldScope.parse("cluster:" + cluster), ANN);
+        holds.removeHold(HoldScope.parse("cluster:" + cluster), ANN);
     }
 
     @Test
@@ -143,7 +143,7 @@ class StepGuardTest {
     }
 
     private void hold(String scope) {
-        holds.set(HoldScope.parse(scope), "look", Optional.empty(), false, ANN);
+        holds.setHold(HoldScope.parse(scope), "look", Optional.empty(), false, ANN);
     }
 
     private Optional<String> kept(ClusterName moving, UpcomingStep ahead) {

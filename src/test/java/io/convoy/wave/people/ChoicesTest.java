@@ -13,7 +13,7 @@ import io.convoy.base.Refusal;
 import io.convoy.program.decide.Phase;
 import io.convoy.wave.PretendedFleet;
 import io.convoy.wave.admission.WaveReports;
-import io.convoy.wave.admission.Waves;
+import io.convoy.wave.admission.WaveService;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
@@ -28,14 +28,14 @@ class ChoicesTest {
 
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    private final Choices choices;
-    private final Waves waves;
+    private final ClusterSkipService choices;
+    private final WaveService waves;
     private final WaveReports reports;
     private final PretendedFleet fleet;
 
     private ClusterName cluster = new ClusterName("cluster");
 
-    ChoicesTest(Choices choices, Waves waves, WaveReports reports, PretendedFleet fleet) {
+    ChoicesTest(ClusterSkipService choices, WaveService waves, WaveReports reports, PretendedFleet fleet) {
         this.choices = choices;
         this.waves = waves;
         this.reports = reports;
@@ -52,31 +52,31 @@ class ChoicesTest {
 
     @AfterEach
     void forgetTheProgram() {
-        waves.abort("chosen", ANN);
+        waves.abortWave("chosen", ANN);
         fleet.end();
         ProgramCalls.put("{}").then().statusCode(200);
     }
 
     @Test
     void whoIsSkippedDoesNotStartUntilItIsTakenUpAgain() {
-        choices.skip(cluster, "it is sold", ANN);
-        waves.start("chosen", ANN);
+        choices.skipCluster(cluster, "it is sold", ANN);
+        waves.startWave("chosen", ANN);
         await().during(Duration.ofSeconds(2)).atMost(SOON).until(() -> phase() == Phase.SKIPPED);
 
-        choices.retry(cluster, ANN);
+        choices.retryCluster(cluster, ANN);
 
         await().atMost(SOON).until(() -> phase() == Phase.MOVING);
     }
 
     @Test
     void whoMovesCannotBeSkippedNorTakenUpAgain() {
-        waves.start("chosen", ANN);
+        waves.startWave("chosen", ANN);
         await().atMost(SOON).until(() -> phase() == Phase.MOVING);
 
-        assertThatThrownBy(() -> choices.skip(cluster, "it is sold", ANN))
+        assertThatThrownBy(() -> choices.skipCluster(cluster, "it is sold", ANN))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("cannot be skipped");
-        assertThatThrownBy(() -> choices.retry(cluster, ANN))
+        assertThatThrownBy(() -> choices.retryCluster(cluster, ANN))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("neither skipped nor rolled back");
     }
@@ -87,21 +87,21 @@ class ChoicesTest {
         fleet.end();
         assertThat(phase()).isEqualTo(Phase.ROLLED_BACK);
 
-        choices.retry(cluster, ANN);
+        choices.retryCluster(cluster, ANN);
         assertThat(phase()).isEqualTo(Phase.NOT_STARTED);
-        waves.start("chosen", ANN);
+        waves.startWave("chosen", ANN);
 
         await().atMost(SOON).until(() -> phase() == Phase.MOVING);
     }
 
     @Test
     void skippingSaysWhy() {
-        assertThatThrownBy(() -> choices.skip(cluster, " ", ANN))
+        assertThatThrownBy(() -> choices.skipCluster(cluster, " ", ANN))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("A reason is required");
     }
 
     private Phase phase() {
-        return reports.all().get(0).clusters().get(0).progress();
+        return reports.listReports().get(0).clusters().get(0).progress();
     }
 }

@@ -16,7 +16,7 @@ class CoalescedTest {
 
     private final AtomicInteger pieces = new AtomicInteger();
     private final CountDownLatch slow = new CountDownLatch(1);
-    private final Coalesced<Integer> work = new Coalesced<>(this::piece);
+    private final CoalescingSupplier<Integer> work = new CoalescingSupplier<>(this::piece);
 
     private int piece() {
         int number = pieces.incrementAndGet();
@@ -52,7 +52,7 @@ class CoalescedTest {
     @Test
     void aFailureReachesWhoAskedAndEndsThere() {
         AtomicInteger calls = new AtomicInteger();
-        Coalesced<String> unlucky = new Coalesced<>(() -> {
+        CoalescingSupplier<String> unlucky = new CoalescingSupplier<>(() -> {
             if (calls.incrementAndGet() == 1) {
                 throw new IllegalStateException("no database");
             }

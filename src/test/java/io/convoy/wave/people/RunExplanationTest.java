@@ -78,14 +78,14 @@ class RunExplanationTest {
     }
 
     private static String standing(RunState state) {
-        Explanation why = RunExplanation.of(run(state), Optional.empty(), Optional.empty());
+        Explanation why = RunExplainer.explain(run(state), Optional.empty(), Optional.empty());
         assertThat(why.moving()).isFalse();
         return why.reason();
     }
 
     private static Explanation explained(
             RunState state, PlannedStep step, StepStatus status, Optional<WithholdReason> keeper) {
-        return RunExplanation.of(run(state), Optional.of(new StepReport(step, status, List.of())), keeper);
+        return RunExplainer.explain(run(state), Optional.of(new StepReport(step, status, List.of())), keeper);
     }
 
     private static Run run(RunState state) {

@@ -3,16 +3,16 @@ package io.convoy.wave.timeline;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ClusterProgress;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.Roster;
-import io.convoy.program.decide.Situation;
-import io.convoy.program.model.Member;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.times.Span;
-import io.convoy.simulation.run.Odds;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
 import io.convoy.simulation.run.Scenario;
-import io.convoy.simulation.run.Simulated;
+import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
-import io.convoy.wave.people.Standpoint;
+import io.convoy.wave.people.SimulationStart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,31 +34,31 @@ public final class Midway {
      * @param simulationCount the number of simulations for the forecast of the remaining work
      */
     public static Timeline of(Instant now, int runs) {
-        Scenario whole = Program2023.scenario(Program2023.program(), Odds.NONE);
-        Simulated course = Simulator.run(whole, 1);
-        Roster roster = whole.roster();
+        Scenario whole = Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC);
+        SimulationResult course = Simulator.simulate(whole, 1);
+        ProgramRoster roster = whole.roster();
         List<ClusterProgress> standings = new ArrayList<>();
         Map<ClusterName, Instant> begins = new HashMap<>();
-        for (Member member : roster.members()) {
-            course.start(member).filter(now::isAfter).ifPresent(start -> begins.put(member.cluster(), start));
+        for (ProgramMember member : roster.members()) {
+            course.startOf(member).filter(now::isAfter).ifPresent(start -> begins.put(member.cluster(), start));
             standings.add(standing(member, course, now));
         }
-        Situation situation = new Situation(standings, whole.begin().waves(), List.of(), now);
-        Scenario rest = Scenario.running(roster, situation, whole.courses(), Odds.USUAL);
-        Standpoint standpoint =
-                new Standpoint(rest, Program2023.fleet(Program2023.program().paceOrUsual()));
-        return new TimelineDraft(roster, situation, begins, Optional.of(standpoint.prospect(runs)))
-                .of(new Span(now, now.plusSeconds(86_400 * 14)));
+        ProgramSituation situation = new ProgramSituation(standings, whole.initialSituation().waves(), List.of(), now);
+        Scenario rest = Scenario.fromSituation(roster, situation, whole.schedules(), RandomnessModel.DEFAULT);
+        SimulationStart standpoint =
+                new SimulationStart(rest, Program2023.fleet(Program2023.program().durationModelOrDefault()));
+        return new TimelineBuilder(roster, situation, begins, Optional.of(standpoint.forecast(runs)))
+                .build(new Span(now, now.plusSeconds(86_400 * 14)));
     }
 
-    private static ClusterProgress standing(Member member, Simulated course, Instant now) {
-        Optional<Instant> end = course.end(member).filter(now::isAfter);
+    private static ClusterProgress standing(ProgramMember member, SimulationResult course, Instant now) {
+        Optional<Instant> end = course.endOf(member).filter(now::isAfter);
         if (end.isPresent()) {
             return ClusterProgress.of(Phase.SUCCEEDED, end.get());
         }
-        return course.start(member)
+        return course.startOf(member)
                 .filter(now::isAfter)
                 .map(start -> ClusterProgress.of(Phase.MOVING, start))
-                .orElseGet(() -> ClusterProgress.waiting(Optional.empty()));
+                .orElseGet(() -> ClusterProgress.notStarted(Optional.empty()));
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import biweekly.Biweekly;
 import biweekly.ICalendar;
-import io.convoy.program.form.ProgramForm;
+import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.times.Span;
-import io.convoy.simulation.run.Odds;
+import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Program2023;
-import io.convoy.wave.people.Standpoint;
+import io.convoy.wave.people.SimulationStart;
 import io.convoy.wave.timeline.CalendarEntry.Kind;
 import io.convoy.wave.timeline.Timeline.Progress;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +42,8 @@ class TimelineTest {
     void expectedDaysAreACalendarThatOthersCanRead() {
         Span view = new Span(NOW, NOW.plus(Duration.ofDays(30)));
 
-        List<CalendarEntry> entries = CalendarEntry.of(Midway.of(NOW, 1), view);
-        ICalendar calendar = Biweekly.parse(CalendarFeed.of(entries, NOW)).first();
+        List<CalendarEntry> entries = CalendarEntry.listInRange(Midway.of(NOW, 1), view);
+        ICalendar calendar = Biweekly.parse(CalendarFeed.render(entries, NOW)).first();
 
         assertThat(entries)
                 .extracting(CalendarEntry::kind)
@@ -59,7 +59,7 @@ class TimelineTest {
         CalendarEntry hold = new CalendarEntry(
                 Kind.HOLD, "all", Optional.empty(), Optional.empty(), new Span(NOW, NOW.plusSeconds(60)), reason);
 
-        byte[] feed = CalendarFeed.of(List.of(hold), NOW).getBytes(StandardCharsets.UTF_8);
+        byte[] feed = CalendarFeed.render(List.of(hold), NOW).getBytes(StandardCharsets.UTF_8);
         String text = new String(feed, StandardCharsets.UTF_8);
 
         assertThat(text).contains("REFRESH-INTERVAL;VALUE=DURATION:PT1H\r\n");
@@ -71,11 +71,11 @@ class TimelineTest {
     @Test
     void moreClustersAtOnceEndSoonerAndTheProgramsLinesSayWhatHasChanged() {
         var program = Program2023.program();
-        Standpoint now =
-                new Standpoint(Program2023.scenario(program, Odds.NONE), Program2023.fleet(program.paceOrUsual()));
-        var other = ProgramForm.read(ProgramForm.yaml(program).replaceFirst("clusters: \\d+", "clusters: 3"));
+        SimulationStart now =
+                new SimulationStart(Program2023.scenario(program, RandomnessModel.DETERMINISTIC), Program2023.fleet(program.durationModelOrDefault()));
+        var other = ProgramSerializer.parse(ProgramSerializer.toYaml(program).replaceFirst("clusters: \\d+", "clusters: 3"));
 
-        Trial trial = Trial.of(now.prospect(1), now.under(other).prospect(1));
+        Trial trial = Trial.compare(now.forecast(1), now.withProgram(other).forecast(1));
 
         assertThat(trial.end().later())
                 .hasValueSatisfying(later -> assertThat(later).isPositive());

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(PostgresForTests.class)
 class TrendsTest {
 
-    private final Trends trends;
+    private final TrendStore trends;
     private final TrendMonitor monitor;
     private final PretendedFleet fleet;
     private final Clock clock;
 
-    TrendsTest(Trends trends, TrendMonitor monitor, PretendedFleet fleet, Clock clock) {
+    TrendsTest(TrendStore trends, TrendMonitor monitor, PretendedFleet fleet, Clock clock) {
         this.trends = trends;
         this.monitor = monitor;
         this.fleet = fleet;
@@ -40,7 +40,7 @@ class TrendsTest {
     @AfterEach
     void forget() {
         ProgramCalls.put("{}").then().statusCode(200);
-        trends.note(clock.instant().plus(Duration.ofDays(9)), Optional.empty(), List.of());
+        trends.recordSample(clock.instant().plus(Duration.ofDays(9)), Optional.empty(), List.of());
     }
 
     @Test
@@ -52,14 +52,14 @@ class TrendsTest {
         String limit = get("/api/v1/program/progress/limits").path("items[0].limit");
         Instant now = clock.instant();
         Instant lately = now.minus(Duration.ofDays(6));
-        trends.note(
+        trends.recordSample(
                 now.minus(Duration.ofDays(8)),
                 Optional.of(now.minus(Duration.ofDays(1))),
                 List.of(new LimitUse(limit, 2, 2)));
-        trends.note(lately, Optional.of(now.plus(Duration.ofDays(90))), List.of(new LimitUse(limit, 2, 2)));
-        trends.note(lately, Optional.empty(), List.of(new LimitUse(limit, 1, 2)));
+        trends.recordSample(lately, Optional.of(now.plus(Duration.ofDays(90))), List.of(new LimitUse(limit, 2, 2)));
+        trends.recordSample(lately, Optional.empty(), List.of(new LimitUse(limit, 1, 2)));
 
-        monitor.note();
+        monitor.recordSample();
 
         get("/api/v1/program/trend")
                 .then()

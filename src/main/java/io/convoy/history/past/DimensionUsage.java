@@ -1,0 +1,50 @@
+package io.convoy.history.past;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The migrating or soaking clusters that share one value of a dimension, such as one region. */
+public final class DimensionUsage {
+
+    private static final int MAX_LISTED_NAMES = 10;
+
+    private final Map<String, RecordedClusterAttributes> clusters = new LinkedHashMap<>();
+    private long nodeCount;
+    private long pastReturnCount;
+
+    void add(RecordedClusterAttributes cluster) {
+        clusters.put(cluster.name(), cluster);
+        nodeCount += cluster.nodes();
+    }
+
+    void remove(RecordedClusterAttributes cluster) {
+        clusters.remove(cluster.name());
+        nodeCount -= cluster.nodes();
+    }
+
+    void adjustPastReturnCount(int delta) {
+        pastReturnCount += delta;
+    }
+
+    public boolean isEmpty() {
+        return clusters.isEmpty();
+    }
+
+    long clusterCount() {
+        return clusters.size();
+    }
+
+    long nodeCount() {
+        return nodeCount;
+    }
+
+    public long pastReturnCount() {
+        return pastReturnCount;
+    }
+
+    public String describeClusters() {
+        String listedNames = clusters.keySet().stream().limit(MAX_LISTED_NAMES).collect(Collectors.joining(", "));
+        return clusters.size() > MAX_LISTED_NAMES ? listedNames + " and " + (clusters.size() - MAX_LISTED_NAMES) + " more" : listedNames;
+    }
+}

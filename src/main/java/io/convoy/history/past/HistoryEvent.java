@@ -1,0 +1,65 @@
+package io.convoy.history.past;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.convoy.audit.AuditEntry;
+import java.time.Instant;
+
+/** An audit entry with its JSON details parsed. */
+public record HistoryEvent(long sequence, Instant at, String action, String subject, JsonNode details) {
+
+    public static final String RUN_ADMITTED = "run.admitted";
+    public static final String STEP_BEGUN = "step.begun";
+    public static final String LAST_SUFFIX = ".last";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String CLUSTER_PREFIX = "cluster:";
+
+    /**
+     * Parses an audit entry.
+     *
+     * @throws IllegalArgumentException if its details are not JSON
+     */
+    public static HistoryEvent of(AuditEntry entry) {
+        return new HistoryEvent(
+                entry.sequence(),
+                entry.act().at(),
+                entry.act().act(),
+                entry.act().subject(),
+                parseJson(entry.act().details()));
+    }
+
+    public static JsonNode parseJson(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("it is not JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    public boolean hasAction(String expectedAction) {
+        return action.equals(expectedAction);
+    }
+
+    /** Returns the subject as a cluster name, without the optional {@code cluster:} prefix. */
+    public String cluster() {
+        return subject.startsWith(CLUSTER_PREFIX) ? subject.substring(CLUSTER_PREFIX.length()) : subject;
+    }
+
+    public String detailText(String field) {
+        return details.path(field).asText("");
+    }
+
+    public String runId() {
+        return detailText("run");
+    }
+
+    public RecordedDirection direction() {
+        return detailText("direction").equals(RecordedDirection.BACK.name()) ? RecordedDirection.BACK : RecordedDirection.FORWARD;
+    }
+
+    public String describeEntry() {
+        return "entry " + sequence + " (" + at + ")";
+    }
+}

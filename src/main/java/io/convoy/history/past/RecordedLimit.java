@@ -1,0 +1,55 @@
+package io.convoy.history.past;
+
+import io.convoy.base.ByteSize;
+import java.util.Optional;
+
+/**
+ * One concurrency limit in the recorded program.
+ *
+ * @param onlyValue if present, the only value of the dimension to which the limit applies
+ */
+public record RecordedLimit(String dimension, Optional<String> onlyValue, LimitUnit unit, long max) {
+
+    /** The quantity that a limit counts. */
+    public enum LimitUnit {
+        CLUSTERS,
+        NODES,
+        BYTES_PER_SECOND,
+        PAST_RETURN
+    }
+
+    public boolean appliesTo(String value) {
+        return onlyValue.isEmpty() || onlyValue.get().equals(value);
+    }
+
+    /** Returns how much of the limit a cluster consumes when it starts. */
+    public long amountRequiredBy(RecordedClusterAttributes cluster, long nodeRate) {
+        return switch (unit) {
+            case CLUSTERS -> 1;
+            case NODES -> cluster.nodes();
+            case BYTES_PER_SECOND -> cluster.nodes() * nodeRate;
+            case PAST_RETURN -> 0;
+        };
+    }
+
+    public long amountUsedBy(DimensionUsage usage, long nodeRate) {
+        return switch (unit) {
+            case CLUSTERS -> usage.clusterCount();
+            case NODES -> usage.nodeCount();
+            case BYTES_PER_SECOND -> usage.nodeCount() * nodeRate;
+            case PAST_RETURN -> usage.pastReturnCount();
+        };
+    }
+
+    public String describe(String value) {
+        String clusterNoun = max == 1 ? " cluster" : " clusters";
+        String amount =
+                switch (unit) {
+                    case CLUSTERS -> max + clusterNoun;
+                    case NODES -> max + (max == 1 ? " node" : " nodes");
+                    case BYTES_PER_SECOND -> new ByteSize(max) + "/s";
+                    case PAST_RETURN -> max + clusterNoun + " past the point of no return";
+                };
+        return "limit of " + amount + " at once in " + dimension + (dimension.equals(value) ? "" : " " + value);
+    }
+}

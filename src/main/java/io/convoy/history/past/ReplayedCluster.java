@@ -1,0 +1,147 @@
+package io.convoy.history.past;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** The state of a cluster as reconstructed from the audit entries replayed so far. */
+public final class ReplayedCluster {
+
+    private final String name;
+    private Optional<RecordedClusterAttributes> attributes = Optional.empty();
+    private Optional<RecordedApproval> activeApproval = Optional.empty();
+    private Optional<RecordedApproval> previousApproval = Optional.empty();
+    private Optional<ReplayedRun> activeRun = Optional.empty();
+    private Optional<RunEnd> lastRunEnd = Optional.empty();
+    private Optional<HistoryEvent> skipEvent = Optional.empty();
+    private Optional<String> wave = Optional.empty();
+    private boolean retryRequested;
+    private long lastAdmissionSequence;
+
+    /**
+     * An approval of a plan.
+     *
+     * @param endedBy the event that withdrew or replaced the approval, if any
+     */
+    public record RecordedApproval(String digest, Instant at, Optional<HistoryEvent> endedBy) {}
+
+    /** The end of a run, with the event that ended it. */
+    public record RunEnd(String runId, boolean succeeded, HistoryEvent event) {}
+
+    public ReplayedCluster(String name) {
+        this.name = name;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Returns the attributes recorded at the cluster's last admission, or empty if an inventory import has changed the
+     * cluster since.
+     */
+    public Optional<RecordedClusterAttributes> attributes() {
+        return attributes;
+    }
+
+    public void clearAttributes() {
+        attributes = Optional.empty();
+    }
+
+    public Optional<RecordedApproval> activeApproval() {
+        return activeApproval;
+    }
+
+    /** Returns the approval that was last withdrawn or replaced. */
+    public Optional<RecordedApproval> previousApproval() {
+        return previousApproval;
+    }
+
+    public void recordApproval(HistoryEvent event) {
+        recordWithdrawal(event);
+        activeApproval = Optional.of(new RecordedApproval(event.detailText("digest"), event.at(), Optional.empty()));
+    }
+
+    public void recordWithdrawal(HistoryEvent event) {
+        previousApproval = activeApproval.map(approval -> new RecordedApproval(approval.digest(), approval.at(), Optional.of(event)));
+        activeApproval = Optional.empty();
+    }
+
+    public void recordSkip(HistoryEvent event) {
+        skipEvent = Optional.of(event);
+    }
+
+    public void recordRetry() {
+        skipEvent = Optional.empty();
+        retryRequested = true;
+    }
+
+    public Optional<HistoryEvent> skipEvent() {
+        return skipEvent;
+    }
+
+    public Optional<ReplayedRun> activeRun() {
+        return activeRun;
+    }
+
+    /** Returns the sequence number of the cluster's last admission, or 0 if it was never admitted. */
+    public long lastAdmissionSequence() {
+        return lastAdmissionSequence;
+    }
+
+    public void setActiveRun(ReplayedRun newRun) {
+        activeRun = Optional.of(newRun);
+    }
+
+    public void recordAdmission(HistoryEvent event, RecordedClusterAttributes admittedAttributes) {
+        attributes = Optional.of(admittedAttributes);
+        lastAdmissionSequence = event.sequence();
+        retryRequested = false;
+        lastRunEnd = Optional.empty();
+    }
+
+    /** Records the wave in which the cluster is admitted, and returns its previous wave. */
+    public Optional<String> assignWave(String newWave) {
+        Optional<String> previousWave = wave;
+        wave = Optional.of(newWave);
+        return previousWave;
+    }
+
+    public Optional<RunEnd> lastRunEnd() {
+        return lastRunEnd;
+    }
+
+    public void recordRunEnd(ReplayedRun endedRun, boolean succeeded, HistoryEvent event) {
+        activeRun = Optional.empty();
+        lastRunEnd = Optional.of(new RunEnd(endedRun.id(), succeeded, event));
+    }
+
+    /**
+     * Returns since when the cluster has been finished or skipped, or empty if the program still has work to do on it.
+     */
+    public Optional<Instant> settledSince() {
+        if (activeRun.isPresent()) {
+            return Optional.empty();
+        }
+        return skipEvent.or(() -> isRestartAuthorized() ? Optional.empty() : lastRunEnd.map(RunEnd::event))
+                .map(HistoryEvent::at);
+    }
+
+    public Optional<Instant> succeededAt() {
+        boolean isUnfinished = activeRun.isPresent() || skipEvent.isPresent() || isRestartAuthorized();
+        return isUnfinished
+                ? Optional.empty()
+                : lastRunEnd.filter(RunEnd::succeeded).map(runEnd -> runEnd.event().at());
+    }
+
+    /** Returns whether an operator has retried or approved the cluster again since its last run ended. */
+    public boolean isRestartAuthorized() {
+        return lastRunEnd.filter(runEnd -> retryRequested || isApprovedSince(runEnd)).isPresent();
+    }
+
+    private boolean isApprovedSince(RunEnd runEnd) {
+        Instant threshold = runEnd.event().at().minus(GracePeriods.DECISION);
+        return activeApproval.or(() -> previousApproval)
+                .filter(approval -> approval.at().isAfter(threshold))
+                .isPresent();
+    }
+}

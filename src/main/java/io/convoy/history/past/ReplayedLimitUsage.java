@@ -1,0 +1,80 @@
+package io.convoy.history.past;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Tracks which clusters count against the limits, by dimension and value: those that are migrating, and those that are
+ * migrated and still soaking.
+ */
+public final class ReplayedLimitUsage {
+
+    private static final DimensionUsage NO_USAGE = new DimensionUsage();
+
+    private final Map<String, Map<String, DimensionUsage>> usageByDimension = new HashMap<>();
+    private final Map<String, SoakingCluster> soakingClusters = new LinkedHashMap<>();
+
+    private record SoakingCluster(ReplayedRun run, RecordedClusterAttributes cluster, Instant since) {}
+
+    public DimensionUsage usageOf(String dimension, String value) {
+        return usageByDimension.getOrDefault(dimension, Map.of()).getOrDefault(value, NO_USAGE);
+    }
+
+    public void addCluster(RecordedClusterAttributes cluster) {
+        cancelSoak(cluster.name());
+        cluster.traits()
+                .forEach((dimension, values) ->
+                        values.forEach(value -> usageByDimension.computeIfAbsent(dimension, key -> new HashMap<>())
+                                .computeIfAbsent(value, key -> new DimensionUsage())
+                                .add(cluster)));
+    }
+
+    public void adjustPastReturnCount(RecordedClusterAttributes cluster, int delta) {
+        cluster.traits().forEach((dimension, values) -> values.stream()
+                .map(value -> usageOf(dimension, value))
+                .filter(usage -> usage != NO_USAGE)
+                .forEach(usage -> usage.adjustPastReturnCount(delta)));
+    }
+
+    public void startSoak(ReplayedRun run, RecordedClusterAttributes cluster, Instant since) {
+        soakingClusters.put(cluster.name(), new SoakingCluster(run, cluster, since));
+    }
+
+    public void removeCluster(RecordedClusterAttributes cluster) {
+        cluster.traits().forEach((dimension, values) -> values.forEach(value -> removeCluster(cluster, dimension, value)));
+    }
+
+    private void removeCluster(RecordedClusterAttributes cluster, String dimension, String value) {
+        Map<String, DimensionUsage> values = usageByDimension.getOrDefault(dimension, new HashMap<>());
+        DimensionUsage usage = values.getOrDefault(value, NO_USAGE);
+        if (usage != NO_USAGE) {
+            usage.remove(cluster);
+            if (usage.isEmpty()) {
+                values.remove(value);
+            }
+        }
+    }
+
+    /** Ends a cluster's soak early, because the cluster is about to be migrated again. */
+    public void cancelSoak(String cluster) {
+        SoakingCluster removed = soakingClusters.remove(cluster);
+        if (removed != null) {
+            removeCluster(removed.cluster());
+        }
+    }
+
+    /** Removes the clusters whose soak time has elapsed at the given instant. */
+    public void expireSoaks(RecordedProgram program, Instant at) {
+        for (Iterator<SoakingCluster> iterator = soakingClusters.values().iterator(); iterator.hasNext(); ) {
+            SoakingCluster soakingCluster = iterator.next();
+            Instant soakEnd = soakingCluster.since().plus(soakingCluster.run().soakDuration(program)).minus(GracePeriods.DECISION);
+            if (!soakEnd.isAfter(at)) {
+                iterator.remove();
+                removeCluster(soakingCluster.cluster());
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.convoy.history.past;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** An active run as reconstructed from the audit entries replayed so far. */
+public final class ReplayedRun {
+
+    private final String id;
+    private final String planDigest;
+    private final Map<String, ReplayedAttempts> attemptsByStep = new HashMap<>();
+    private Optional<RecordedAdmission> admission = Optional.empty();
+    private Optional<String> stoppedBy = Optional.empty();
+    private Optional<String> rollbackStartedBy = Optional.empty();
+    private boolean pastPointOfNoReturn;
+
+    /** The facts that were recorded when the run was admitted. */
+    public record RecordedAdmission(RecordedClusterAttributes attributes, String wave, Duration soak, long sequence) {}
+
+    public ReplayedRun(String id, String planDigest) {
+        this.id = id;
+        this.planDigest = planDigest;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public String planDigest() {
+        return planDigest;
+    }
+
+    public Optional<RecordedAdmission> admission() {
+        return admission;
+    }
+
+    public void recordAdmission(HistoryEvent event, RecordedClusterAttributes attributes) {
+        admission = Optional.of(new RecordedAdmission(
+                attributes,
+                event.detailText("wave"),
+                Duration.ofSeconds(event.details().path("soak").asLong()),
+                event.sequence()));
+    }
+
+    /**
+     * Returns the soak time of the run's cluster: that of its wave in the given program or, if the wave is gone, the
+     * one recorded at admission.
+     */
+    Duration soakDuration(RecordedProgram program) {
+        return admission
+                .map(recordedAdmission -> program.findWaveOf(recordedAdmission.attributes())
+                        .or(() -> program.findWave(recordedAdmission.wave()))
+                        .map(RecordedWave::clusterSoak)
+                        .orElse(recordedAdmission.soak()))
+                .orElse(Duration.ZERO);
+    }
+
+    /** Describes the audit entry that stopped the run, or returns empty if the run is not stopped. */
+    public Optional<String> stoppedBy() {
+        return stoppedBy;
+    }
+
+    public void recordStop(HistoryEvent event) {
+        stoppedBy = Optional.of(event.action() + ", " + event.describeEntry());
+    }
+
+    public void recordResume() {
+        stoppedBy = Optional.empty();
+    }
+
+    public Optional<String> rollbackStartedBy() {
+        return rollbackStartedBy;
+    }
+
+    public void recordRollbackStart(HistoryEvent event) {
+        rollbackStartedBy = rollbackStartedBy.or(() -> Optional.of(event.describeEntry()));
+    }
+
+    public boolean isPastPointOfNoReturn() {
+        return pastPointOfNoReturn;
+    }
+
+    public void markPastPointOfNoReturn() {
+        pastPointOfNoReturn = true;
+    }
+
+    public ReplayedAttempts attemptsAt(String step, RecordedDirection direction) {
+        return attemptsByStep.computeIfAbsent(direction + " " + step, key -> new ReplayedAttempts(step, direction));
+    }
+
+    /**
+     * Returns the attempts to which a failure entry refers, which records no direction: the undo attempts if one is
+     * open, otherwise the forward attempts.
+     */
+    public ReplayedAttempts currentAttemptsAt(String step) {
+        ReplayedAttempts undoAttempts = attemptsAt(step, RecordedDirection.BACK);
+        return undoAttempts.isOpen() ? undoAttempts : attemptsAt(step, RecordedDirection.FORWARD);
+    }
+
+    /** Returns another step that has an open attempt in the same direction, if any. */
+    public Optional<ReplayedAttempts> findOtherOpenStep(ReplayedAttempts attempts) {
+        return attemptsByStep.values().stream()
+                .filter(other -> other != attempts && other.direction() == attempts.direction() && other.isOpen())
+                .findFirst();
+    }
+}

@@ -1,0 +1,61 @@
+package io.convoy.history.program;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.base.ByteSize;
+import io.convoy.history.past.RecordedLimit;
+import io.convoy.history.past.RecordedLimit.LimitUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads the limits from a recorded program document. */
+final class RecordedLimitReader {
+
+    private static final String FLEET_DIMENSION = "fleet";
+
+    private RecordedLimitReader() {}
+
+    static List<RecordedLimit> read(JsonNode limits) {
+        List<RecordedLimit> result = new ArrayList<>();
+        JsonNode onCall = limits.path("onCall");
+        JsonNode rules = limits.path("rules");
+        if (limits.hasNonNull("clusters")) {
+            result.add(fleetLimit(limits.path("clusters").asLong()));
+        } else if (!onCall.isObject() && rules.isEmpty()) {
+            result.add(fleetLimit(1));
+        }
+        if (onCall.isObject()) {
+            result.add(fleetLimit(
+                    onCall.path("people").asLong() * onCall.path("clustersEach").asLong()));
+        }
+        rules.forEach(rule -> addRuleLimits(rule, result));
+        return result;
+    }
+
+    private static RecordedLimit fleetLimit(long maxClusters) {
+        return new RecordedLimit(FLEET_DIMENSION, Optional.empty(), LimitUnit.CLUSTERS, maxClusters);
+    }
+
+    private static void addRuleLimits(JsonNode rule, List<RecordedLimit> result) {
+        readLimit(rule, "clusters", LimitUnit.CLUSTERS, Long::parseLong).ifPresent(result::add);
+        readLimit(rule, "nodes", LimitUnit.NODES, Long::parseLong).ifPresent(result::add);
+        readLimit(rule, "bytesPerSecond", LimitUnit.BYTES_PER_SECOND, RecordedLimitReader::parseBytes)
+                .ifPresent(result::add);
+        readLimit(rule, "pastReturn", LimitUnit.PAST_RETURN, Long::parseLong).ifPresent(result::add);
+    }
+
+    private static long parseBytes(String size) {
+        return ByteSize.parse(size).bytes();
+    }
+
+    private static Optional<RecordedLimit> readLimit(
+            JsonNode rule, String field, LimitUnit unit, Function<String, Long> parser) {
+        return RecordedProgramReader.readOptional(rule.path(field), parser)
+                .map(max -> new RecordedLimit(
+                        rule.path("by").asText(),
+                        RecordedProgramReader.readOptional(rule.path("only"), Function.identity()),
+                        unit,
+                        max));
+    }
+}

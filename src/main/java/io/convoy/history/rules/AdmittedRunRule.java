@@ -1,0 +1,33 @@
+package io.convoy.history.rules;
+
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedCluster;
+import io.convoy.history.past.ReplayedRun;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that every step is started by a run that was admitted and has not ended. */
+final class AdmittedRunRule implements HistoryRule {
+
+    @Override
+    public String name() {
+        return "admitted";
+    }
+
+    @Override
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.STEP_BEGUN)) {
+            return List.of();
+        }
+        Optional<ReplayedRun> run = state.findActiveRun(event);
+        if (run.flatMap(ReplayedRun::admission).isPresent()) {
+            return List.of();
+        }
+        String messagePrefix = "step " + event.detailText("step") + " is begun by run " + event.runId() + ", which ";
+        Optional<HistoryEvent> endEvent = state.findCluster(event.cluster())
+                .flatMap(ReplayedCluster::lastRunEnd)
+                .filter(runEnd -> runEnd.runId().equals(event.runId()))
+                .map(ReplayedCluster.RunEnd::event);
+        return List.of(messagePrefix + endEvent.map(end -> "ended by " + end.describeEntry()).orElse("was never admitted"));
+    }
+}

@@ -1,0 +1,69 @@
+package io.convoy.history.rules;
+
+import io.convoy.base.DurationText;
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.GracePeriods;
+import io.convoy.history.past.ReplayedRun;
+import io.convoy.history.past.RecordedClusterAttributes;
+import io.convoy.history.past.RecordedDirection;
+import io.convoy.history.program.RecordedClusterCalendar;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that runs and forward steps start inside a window and outside every change freeze. An uninterruptible step
+ * must also fit into the window with the P90 duration that the server recorded, or with its expected duration if that
+ * is longer.
+ */
+final class ChangeWindowRule implements HistoryRule {
+
+    /** The ratio of P90 to expected duration that is assumed if the audit entry records no P90. */
+    private static final int DEFAULT_P90_FACTOR = 2;
+
+    @Override
+    public String name() {
+        return "window";
+    }
+
+    @Override
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (state.program().windows().isEmpty() && state.program().freezes().isEmpty()) {
+            return List.of();
+        }
+        if (event.hasAction(HistoryEvent.RUN_ADMITTED)) {
+            return checkPeriod("starts", Duration.ZERO, RecordedClusterAttributes.of(event), event, state);
+        }
+        if (!event.hasAction(HistoryEvent.STEP_BEGUN) || event.direction() == RecordedDirection.BACK) {
+            return List.of();
+        }
+        return state.findActiveRun(event)
+                .flatMap(ReplayedRun::admission)
+                .map(ReplayedRun.RecordedAdmission::attributes)
+                .filter(cluster -> state.program().findWaveOf(cluster).isPresent())
+                .map(cluster -> checkPeriod("begins step " + event.detailText("step"), requiredDuration(event), cluster, event, state))
+                .orElse(List.of());
+    }
+
+    private static Duration requiredDuration(HistoryEvent event) {
+        if (event.details().path("interruptible").asBoolean()) {
+            return Duration.ZERO;
+        }
+        long expected = event.details().path("expected").asLong();
+        long p90 = event.details().path("longest").asLong(expected * DEFAULT_P90_FACTOR);
+        return Duration.ofSeconds(Math.max(expected, p90));
+    }
+
+    private static List<String> checkPeriod(String activity, Duration length, RecordedClusterAttributes cluster, HistoryEvent event, ReplayState state) {
+        RecordedClusterCalendar calendar = RecordedClusterCalendar.of(state.program(), cluster);
+        Instant earliestDecisionTime = event.at().minus(GracePeriods.DECISION);
+        Optional<String> closedReason = calendar.findClosedReason(event.at(), length);
+        return closedReason
+                .filter(reason -> calendar.findClosedReason(earliestDecisionTime, length).isPresent())
+                .map(reason ->
+                        activity + (length.isZero() ? " " : ", which may take " + DurationText.format(length) + ", ") + reason)
+                .stream()
+                .toList();
+    }
+}

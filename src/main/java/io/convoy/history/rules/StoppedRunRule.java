@@ -1,0 +1,24 @@
+package io.convoy.history.rules;
+
+import io.convoy.history.past.HistoryEvent;
+import io.convoy.history.past.ReplayedRun;
+import java.util.List;
+
+/** Checks that a run that is paused or needs attention starts no step until an operator continues it. */
+final class StoppedRunRule implements HistoryRule {
+
+    @Override
+    public String name() {
+        return "standing";
+    }
+
+    @Override
+    public List<String> findViolations(HistoryEvent event, ReplayState state) {
+        if (!event.hasAction(HistoryEvent.STEP_BEGUN)) {
+            return List.of();
+        }
+        return state.findActiveRun(event).flatMap(ReplayedRun::stoppedBy).stream()
+                .map(stoppedBy -> "begins step " + event.detailText("step") + " while its run stands still (" + stoppedBy + ")")
+                .toList();
+    }
+}

@@ -1,0 +1,113 @@
+package io.convoy.program.decide;
+
+import io.convoy.program.model.ProgramMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides which clusters start now and why the others are withheld. It performs no I/O, so both the scheduler and the
+ * simulator use it.
+ *
+ * <p>Members are considered in roster order. Clusters that are migrating or soaking, and those admitted earlier in the
+ * same call, count towards the limits. The guarantees are:
+ *
+ * <ul>
+ * <li>No limit is exceeded in any dimension.
+ * <li>No cluster starts under a hold, outside its window, without an approved plan, in a wave that is not started,
+ * before its dependencies, or after too many failures.
+ * <li>Every admissible cluster starts, so a cluster that a limit withholds does not block those behind it.
+ * <li>Every member that has not started gets exactly one decision.
+ * </ul>
+ */
+public final class ClusterAdmission {
+
+    private final ProgramRoster roster;
+    private final ProgramSituation situation;
+    private final LimitUsageCounter usage;
+    private final WaveProgress waveProgress;
+    private final Map<String, Optional<WithholdReason>> reasonsByWave = new HashMap<>();
+
+    private ClusterAdmission(ProgramRoster roster, ProgramSituation situation) {
+        this.roster = roster;
+        this.situation = situation;
+        usage = LimitUsageCounter.of(roster, situation);
+        waveProgress = WaveProgress.of(roster, situation);
+    }
+
+    public static List<AdmissionDecision> decideAll(ProgramRoster roster, ProgramSituation situation) {
+        return new ClusterAdmission(roster, situation).decideUnstarted();
+    }
+
+    /** Returns the first active hold that covers the member, as a withhold reason. */
+    static Optional<WithholdReason> findHold(ProgramMember member, List<Hold> holds, Instant now) {
+        for (Hold hold : holds) {
+            if (hold.isActiveAt(now) && hold.scope().covers(member)) {
+                return Optional.of(new WithholdReason.Held(hold));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<AdmissionDecision> decideUnstarted() {
+        List<AdmissionDecision> decisions = new ArrayList<>();
+        for (ProgramMember member : roster.members()) {
+            if (situation.progressOf(member).phase() == Phase.NOT_STARTED) {
+                decisions.add(decideMember(member));
+            }
+        }
+        return decisions;
+    }
+
+    private AdmissionDecision decideMember(ProgramMember member) {
+        Optional<WithholdReason> reason = findWithholdReason(member);
+        if (reason.isPresent()) {
+            return new AdmissionDecision.Withheld(member, reason.get());
+        }
+        usage.addShares(member);
+        return new AdmissionDecision.Start(member);
+    }
+
+    private Optional<WithholdReason> findWithholdReason(ProgramMember member) {
+        return findHold(member, situation.holds(), situation.now())
+                .or(() -> reasonsByWave.computeIfAbsent(member.wave().name(), name -> waveProgress.findWithholdReason(member.wave())))
+                .or(() -> checkWaveMembership(member))
+                .or(() -> situation.progressOf(member).planProblem().map(WithholdReason.Unready::new))
+                .or(() -> waveProgress.checkPilots(member))
+                .or(() -> checkDependencies(member))
+                .or(() -> usage.checkStartLimits(member))
+                .or(() -> checkWindow(member));
+    }
+
+    private Optional<WithholdReason> checkWaveMembership(ProgramMember member) {
+        return situation.waveStatusOf(member.wave().name()).includes(member.cluster())
+                ? Optional.empty()
+                : Optional.of(new WithholdReason.JoinedLater(member.wave()));
+    }
+
+    private Optional<WithholdReason> checkDependencies(ProgramMember member) {
+        for (int index : member.after()) {
+            ProgramMember prerequisite = roster.members().get(index);
+            ClusterProgress progress = situation.progressOf(prerequisite);
+            if (progress.phase() != Phase.SUCCEEDED) {
+                return Optional.of(new WithholdReason.After(prerequisite.subject(), progress.phase()));
+            }
+            Optional<Instant> soakEnd = progress.findSoakEnd(prerequisite.wave().clusterSoakDuration(), situation.now());
+            if (soakEnd.isPresent()) {
+                return Optional.of(new WithholdReason.Soaking(prerequisite.cluster().value(), soakEnd.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<WithholdReason> checkWindow(ProgramMember member) {
+        return member.open().isOpenFor(Duration.ZERO, situation.now())
+                ? Optional.empty()
+                : Optional.of(new WithholdReason.Closed(
+                        Duration.ZERO, member.open().findNextOpening(Duration.ZERO, situation.now())));
+    }
+}

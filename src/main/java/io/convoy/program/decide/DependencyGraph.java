@@ -1,0 +1,98 @@
+package io.convoy.program.decide;
+
+import io.convoy.program.model.Dependency;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Program;
+import io.convoy.program.model.Wave;
+import io.convoy.program.selection.Selector;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Builds the graph of which clusters wait for which, as adjacency lists of indexes, and finds cycles in it. */
+public final class DependencyGraph {
+
+    private DependencyGraph() {}
+
+    /** Returns, for each assignment, the indexes of the clusters that it waits for. */
+    static List<List<Integer>> buildPrerequisites(Program program, List<WaveAssigner.WaveAssignment> assignments) {
+        List<Set<Integer>> prerequisites = new ArrayList<>();
+        assignments.forEach(assignment -> prerequisites.add(new LinkedHashSet<>()));
+        for (Dependency dependency : program.dependencies()) {
+            List<Integer> prerequisiteIndexes = findMatchingIndexes(assignments, dependency.after());
+            for (int dependent : findMatchingIndexes(assignments, dependency.clusters())) {
+                for (int prerequisite : prerequisiteIndexes) {
+                    if (dependency.requiresWaiting(
+                            assignments.get(dependent).subject(), assignments.get(prerequisite).subject())) {
+                        prerequisites.get(dependent).add(prerequisite);
+                    }
+                }
+            }
+        }
+        return prerequisites.stream().map(List::copyOf).toList();
+    }
+
+    private static List<Integer> findMatchingIndexes(List<WaveAssigner.WaveAssignment> assignments, Selector selector) {
+        List<Integer> indexes = new ArrayList<>();
+        for (int index = 0; index < assignments.size(); index++) {
+            if (selector.matches(assignments.get(index).subject())) {
+                indexes.add(index);
+            }
+        }
+        return indexes;
+    }
+
+    /**
+     * Returns a graph with a node for each member, followed by a node for each wave. A wave waits for its members, and
+     * a member waits for the waves that precede its own.
+     */
+    static List<List<Integer>> buildWithWaveNodes(Program program, List<ProgramMember> members) {
+        List<String> waves = program.waves().stream().map(Wave::name).toList();
+        List<List<Integer>> prerequisites = new ArrayList<>();
+        for (ProgramMember member : members) {
+            List<Integer> memberPrerequisites = new ArrayList<>(member.after());
+            member.wave().after().forEach(wave -> memberPrerequisites.add(members.size() + waves.indexOf(wave)));
+            prerequisites.add(memberPrerequisites);
+        }
+        for (String wave : waves) {
+            prerequisites.add(members.stream()
+                    .filter(member -> member.wave().name().equals(wave))
+                    .map(ProgramMember::place)
+                    .toList());
+        }
+        return prerequisites;
+    }
+
+    /** Returns the nodes of the first cycle found, or an empty list if the graph has none. */
+    public static List<Integer> findCycle(List<List<Integer>> prerequisites) {
+        Set<Integer> acyclicNodes = new LinkedHashSet<>();
+        for (int index = 0; index < prerequisites.size(); index++) {
+            List<Integer> cycle = findCycleFrom(index, prerequisites, new ArrayList<>(), acyclicNodes);
+            if (!cycle.isEmpty()) {
+                return cycle;
+            }
+        }
+        return List.of();
+    }
+
+    private static List<Integer> findCycleFrom(int index, List<List<Integer>> prerequisites, List<Integer> path, Set<Integer> acyclicNodes) {
+        if (acyclicNodes.contains(index)) {
+            return List.of();
+        }
+        int cycleStart = path.indexOf(index);
+        if (cycleStart >= 0) {
+            return List.copyOf(path.subList(cycleStart, path.size()));
+        }
+        path.add(index);
+        for (int prerequisite : prerequisites.get(index)) {
+            List<Integer> cycle = findCycleFrom(prerequisite, prerequisites, path, acyclicNodes);
+            if (!cycle.isEmpty()) {
+                return cycle;
+            }
+        }
+        path.remove(path.size() - 1);
+        acyclicNodes.add(index);
+        return List.of();
+    }
+}

@@ -1,0 +1,48 @@
+package io.convoy.program.decide;
+
+import io.convoy.program.model.LimitBound;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.selection.DurationModel;
+import io.convoy.program.selection.SchedulingSubject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Assigns an index to each {@link LimitSlot} and computes each cluster's shares of the slots. */
+final class LimitSlotRegistry {
+
+    private final List<LimitBound> bounds;
+    private final DurationModel durationModel;
+    private final List<LimitSlot> slots = new ArrayList<>();
+    private final Map<LimitSlot, Integer> indexes = new HashMap<>();
+
+    LimitSlotRegistry(List<LimitBound> bounds, DurationModel durationModel) {
+        this.bounds = bounds;
+        this.durationModel = durationModel;
+    }
+
+    List<ProgramMember.LimitShare> sharesOf(SchedulingSubject subject) {
+        List<ProgramMember.LimitShare> shares = new ArrayList<>();
+        for (LimitBound bound : bounds) {
+            for (String value : subject.traits().valuesIn(bound.dimension())) {
+                if (bound.appliesTo(value)) {
+                    shares.add(new ProgramMember.LimitShare(
+                            indexOf(LimitSlot.of(bound, value)), bound.measure().amountUsedBy(subject, durationModel)));
+                }
+            }
+        }
+        return shares;
+    }
+
+    List<LimitSlot> allSlots() {
+        return slots;
+    }
+
+    private int indexOf(LimitSlot slot) {
+        return indexes.computeIfAbsent(slot, newSlot -> {
+            slots.add(newSlot);
+            return slots.size() - 1;
+        });
+    }
+}

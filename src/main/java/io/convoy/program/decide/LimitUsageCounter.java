@@ -1,0 +1,101 @@
+package io.convoy.program.decide;
+
+import io.convoy.program.model.LimitMeasure;
+import io.convoy.program.model.ProgramMember;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Counts how much of each {@link LimitSlot} the migrating and soaking clusters use. */
+final class LimitUsageCounter {
+
+    private final ProgramRoster roster;
+    private final ProgramSituation situation;
+    private final long[] used;
+    private final @Nullable Instant[] earliestSoakEnd;
+
+    private LimitUsageCounter(ProgramRoster roster, ProgramSituation situation) {
+        this.roster = roster;
+        this.situation = situation;
+        this.used = new long[roster.slots().size()];
+        this.earliestSoakEnd = new @Nullable Instant[used.length];
+    }
+
+    static LimitUsageCounter of(ProgramRoster roster, ProgramSituation situation) {
+        LimitUsageCounter usage = new LimitUsageCounter(roster, situation);
+        roster.members().forEach(usage::countIfActive);
+        return usage;
+    }
+
+    private void countIfActive(ProgramMember member) {
+        Optional<Instant> soakEnd = findSoakEnd(member);
+        if (soakEnd.isPresent() || situation.progressOf(member).phase() == Phase.MOVING) {
+            addShares(member);
+        }
+        soakEnd.ifPresent(end -> member.shares().forEach(share -> recordSoakEnd(share.slot(), end)));
+    }
+
+    private void recordSoakEnd(int slot, Instant soakEnd) {
+        Instant earliest = earliestSoakEnd[slot];
+        earliestSoakEnd[slot] = earliest == null || soakEnd.isBefore(earliest) ? soakEnd : earliest;
+    }
+
+    /** Returns the limit that the cluster would exceed by starting now, or empty if it fits. */
+    Optional<WithholdReason> checkStartLimits(ProgramMember member) {
+        for (ProgramMember.LimitShare share : member.shares()) {
+            LimitSlot slot = roster.slots().get(share.slot());
+            if (share.amount() > 0
+                    && used[share.slot()] + share.amount() > slot.bound().max()) {
+                return Optional.of(toWithholdReason(share, slot));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the limit that prevents a migrating cluster from passing its point of no return, if any. */
+    Optional<WithholdReason> checkPointOfNoReturnLimits(ProgramMember member) {
+        for (ProgramMember.LimitShare share : member.shares()) {
+            LimitSlot slot = roster.slots().get(share.slot());
+            if (slot.bound().measure() == LimitMeasure.PAST_RETURN
+                    && used[share.slot()] >= slot.bound().max()) {
+                return Optional.of(toWithholdReason(new ProgramMember.LimitShare(share.slot(), 1), slot));
+            }
+        }
+        return Optional.empty();
+    }
+
+    List<LimitUse> listLimitUses() {
+        return IntStream.range(0, used.length)
+                .mapToObj(index -> {
+                    LimitSlot slot = roster.slots().get(index);
+                    return new LimitUse(slot.description(), used[index], slot.bound().max());
+                })
+                .toList();
+    }
+
+    void addShares(ProgramMember member) {
+        boolean pastPointOfNoReturn = situation.progressOf(member).pastPointOfNoReturn();
+        for (ProgramMember.LimitShare share : member.shares()) {
+            boolean countsPointOfNoReturn = roster.slots().get(share.slot()).bound().measure() == LimitMeasure.PAST_RETURN;
+            used[share.slot()] += countsPointOfNoReturn ? (pastPointOfNoReturn ? 1 : 0) : share.amount();
+        }
+    }
+
+    private Optional<Instant> findSoakEnd(ProgramMember member) {
+        ClusterProgress progress = situation.progressOf(member);
+        if (progress.phase() != Phase.SUCCEEDED) {
+            return Optional.empty();
+        }
+        return progress.findSoakEnd(member.wave().clusterSoakDuration(), situation.now());
+    }
+
+    private WithholdReason toWithholdReason(ProgramMember.LimitShare share, LimitSlot slot) {
+        if (share.amount() > slot.bound().max()) {
+            return new WithholdReason.OverLimit(slot.description(), share.amount());
+        }
+        return new WithholdReason.AtLimit(
+                slot.description(), used[share.slot()], share.amount(), Optional.ofNullable(earliestSoakEnd[share.slot()]));
+    }
+}

@@ -1,0 +1,110 @@
+package io.convoy.program.decide;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Program;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.times.OpenTimesFactory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The clusters of a program in admission order, wave by wave, with each cluster's share of the limits. It is rebuilt
+ * whenever the program or the inventory changes.
+ */
+public final class ProgramRoster {
+
+    private final Program program;
+    private final List<ProgramMember> members;
+    private final List<LimitSlot> slots;
+    private final Map<ClusterName, ProgramMember> byName = new HashMap<>();
+
+    private ProgramRoster(Program program, List<ProgramMember> members, List<LimitSlot> slots) {
+        this.program = program;
+        this.members = List.copyOf(members);
+        this.slots = List.copyOf(slots);
+        members.forEach(member -> byName.put(member.cluster(), member));
+    }
+
+    /**
+     * Builds the roster by assigning clusters to waves.
+     *
+     * @param fleet all clusters of the inventory; a cluster that the program names becomes a member even if it is
+     *     missing here
+     */
+    public static ProgramRoster of(Program program, List<SchedulingSubject> fleet) {
+        List<WaveAssigner.WaveAssignment> assignments = WaveAssigner.assignClusters(program, fleet);
+        LimitSlotRegistry slotRegistry = new LimitSlotRegistry(program.limits().bounds(), program.durationModelOrDefault());
+        OpenTimesFactory calendars = new OpenTimesFactory(program.windows(), program.freezes());
+        List<List<Integer>> prerequisites = DependencyGraph.buildPrerequisites(program, assignments);
+        List<ProgramMember> members = new ArrayList<>();
+        for (int index = 0; index < assignments.size(); index++) {
+            SchedulingSubject subject = assignments.get(index).subject();
+            members.add(new ProgramMember(
+                    subject,
+                    assignments.get(index).wave(),
+                    index,
+                    assignments.get(index).indexInWave(),
+                    prerequisites.get(index),
+                    slotRegistry.sharesOf(subject),
+                    calendars.openTimesFor(subject)));
+        }
+        return new ProgramRoster(program, members, slotRegistry.allSlots());
+    }
+
+    public Program program() {
+        return program;
+    }
+
+    public List<ProgramMember> members() {
+        return members;
+    }
+
+    public int size() {
+        return members.size();
+    }
+
+    public Optional<ProgramMember> findMember(ClusterName cluster) {
+        return Optional.ofNullable(byName.get(cluster));
+    }
+
+    /**
+     * Returns the members that count towards a limit, which is identified by its description in {@link
+     * WithholdReason.AtLimit}.
+     */
+    public Stream<ProgramMember> findMembersUnderLimit(String limit) {
+        return members.stream().filter(member -> member.shares().stream()
+                .anyMatch(share -> slots.get(share.slot()).description().equals(limit)));
+    }
+
+    /** Returns the fraction of each limit that a member uses while it migrates, keyed by the limit's description. */
+    public Map<String, Double> limitFractionsOf(ProgramMember member) {
+        Map<String, Double> fractions = new HashMap<>();
+        for (ProgramMember.LimitShare share : member.shares()) {
+            LimitSlot slot = slots.get(share.slot());
+            fractions.put(
+                    slot.description(),
+                    (double) share.amount() / Math.max(1, slot.bound().max()));
+        }
+        return fractions;
+    }
+
+    List<LimitSlot> slots() {
+        return slots;
+    }
+
+    /**
+     * Returns clusters that wait for each other in a cycle of dependencies or waves, or an empty list if there is no
+     * cycle.
+     */
+    public List<ClusterName> findDependencyCycle() {
+        return DependencyGraph.findCycle(DependencyGraph.buildWithWaveNodes(program, members)).stream()
+                .filter(index -> index < members.size())
+                .map(index -> members.get(index).cluster())
+                .toList();
+    }
+}

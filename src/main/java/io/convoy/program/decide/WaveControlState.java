@@ -1,0 +1,31 @@
+package io.convoy.program.decide;
+
+import io.convoy.base.ClusterName;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state that operators have set for a wave.
+ *
+ * @param acknowledgedFailures the number of failed clusters that an operator accepted when resuming the wave
+ * @param members the clusters for which the wave was started, or empty for all clusters that it contains at any time
+ */
+public record WaveControlState(WaveState state, int acknowledgedFailures, Optional<Set<ClusterName>> members) {
+
+    public static final WaveControlState PLANNED = new WaveControlState(WaveState.PLANNED, 0);
+    public static final WaveControlState STARTED = new WaveControlState(WaveState.STARTED, 0);
+
+    public WaveControlState {
+        members = members.map(Set::copyOf);
+    }
+
+    /** Creates a state that applies to all clusters of the wave. */
+    public WaveControlState(WaveState state, int acknowledgedFailures) {
+        this(state, acknowledgedFailures, Optional.empty());
+    }
+
+    /** Returns whether the wave was started for this cluster. */
+    boolean includes(ClusterName cluster) {
+        return members.map(clusters -> clusters.contains(cluster)).orElse(true);
+    }
+}

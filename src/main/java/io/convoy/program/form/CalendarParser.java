@@ -1,0 +1,58 @@
+package io.convoy.program.form;
+
+import biweekly.Biweekly;
+import biweekly.ICalendar;
+import biweekly.io.ParseWarning;
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Parses iCalendar text. Parser warnings about an event's times are treated as errors. */
+final class CalendarParser {
+
+    private static final Set<String> TIME_PROPERTIES =
+            Set.of("DTSTART", "DTEND", "DURATION", "RRULE", "EXDATE", "RDATE", "RECURRENCE-ID");
+
+    /**
+     * The parser's warning codes for unknown time zones. They are ignored, because {@link CalendarTimeResolver} knows
+     * more zones.
+     */
+    private static final Set<Integer> UNKNOWN_ZONE_WARNINGS = Set.of(5, 37, 38, 39, 43);
+
+    private CalendarParser() {}
+
+    /** Returns all calendars in the text, which may contain several. */
+    static List<ICalendar> parse(String text) {
+        List<List<ParseWarning>> warnings = new ArrayList<>();
+        List<ICalendar> calendars = Biweekly.parse(text).warnings(warnings).all();
+        if (calendars.isEmpty()) {
+            throw Refusal.invalid("This is not an iCalendar file (BEGIN:VCALENDAR …); nothing was changed", List.of());
+        }
+        List<Problem> problems = warnings.stream()
+                .flatMap(List::stream)
+                .filter(CalendarParser::affectsEventTimes)
+                .map(CalendarParser::toProblem)
+                .toList();
+        if (!problems.isEmpty()) {
+            throw Refusal.invalid("The calendar has events whose time cannot be read; nothing was changed", problems);
+        }
+        return calendars;
+    }
+
+    private static boolean affectsEventTimes(ParseWarning warning) {
+        String property = warning.getPropertyName();
+        Integer code = warning.getCode();
+        return property != null
+                && TIME_PROPERTIES.contains(property.toUpperCase(Locale.ROOT))
+                && (code == null || !UNKNOWN_ZONE_WARNINGS.contains(code));
+    }
+
+    private static Problem toProblem(ParseWarning warning) {
+        Integer line = warning.getLineNumber();
+        return new Problem(
+                line == null ? 0 : line, 1, "", warning.getPropertyName() + " cannot be read: " + warning.getMessage());
+    }
+}

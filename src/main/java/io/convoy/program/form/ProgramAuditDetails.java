@@ -1,0 +1,27 @@
+package io.convoy.program.form;
+
+import io.convoy.program.model.Program;
+import io.convoy.program.selection.SchedulingSubject;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Formats programs and clusters as details of audit entries, so that admission decisions can be verified later. */
+public final class ProgramAuditDetails {
+
+    private ProgramAuditDetails() {}
+
+    public static Map<String, Object> describeProgram(Program program) {
+        return Map.of("waves", program.waves().size(), "document", ProgramSerializer.toJson(program));
+    }
+
+    /** Returns a cluster's {@code traits} by dimension, its {@code nodes} count and its {@code data} size in bytes. */
+    public static Map<String, Object> describeCluster(SchedulingSubject subject) {
+        Map<String, List<String>> traits = new TreeMap<>();
+        subject.traits()
+                .values()
+                .forEach((dimension, values) ->
+                        traits.put(dimension.word(), values.stream().sorted().toList()));
+        return Map.of("traits", traits, "nodes", subject.nodes(), "data", subject.dataBytes());
+    }
+}

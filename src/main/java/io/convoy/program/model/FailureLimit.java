@@ -1,0 +1,20 @@
+package io.convoy.program.model;
+
+import java.util.Optional;
+
+/**
+ * The number of failed clusters that is tolerated before no more are started. A cluster has failed if it needs
+ * attention or was rolled back.
+ *
+ * @param count the tolerated number
+ * @param share the tolerated fraction, from 0 to 1; if both are set, the stricter one applies
+ */
+public record FailureLimit(Optional<Integer> count, Optional<Double> share) {
+
+    /** Returns how many failures are tolerated among the given number of clusters. */
+    public long maxTolerated(int clusterCount) {
+        long byCount = count.map(Integer::longValue).orElse(Long.MAX_VALUE);
+        long byShare = share.map(fraction -> (long) Math.floor(fraction * clusterCount)).orElse(Long.MAX_VALUE);
+        return Math.min(byCount, byShare);
+    }
+}

@@ -1,0 +1,41 @@
+package io.convoy.program.model;
+
+import io.convoy.inventory.model.Plurals;
+import io.convoy.program.selection.DurationModel;
+import io.convoy.program.selection.SchedulingSubject;
+
+/** The quantity that a limit counts. */
+public enum LimitMeasure {
+    CLUSTERS("cluster", "clusters"),
+    NODES("node", "nodes"),
+    BYTES_PER_SECOND("byte per second", "bytes per second"),
+    PAST_RETURN("cluster past the point of no return", "clusters past the point of no return");
+
+    private final String singular;
+    private final String plural;
+
+    LimitMeasure(String singular, String plural) {
+        this.singular = singular;
+        this.plural = plural;
+    }
+
+    /** Formats an amount with its unit, for example {@code 3 clusters}. */
+    String formatAmount(long amount) {
+        return Plurals.format(amount, singular, plural);
+    }
+
+    /** Returns the amount that one migrating cluster uses before its point of no return. */
+    public long amountUsedBy(SchedulingSubject subject, DurationModel durationModel) {
+        return switch (this) {
+            case CLUSTERS -> 1;
+            case NODES -> subject.nodes();
+            case BYTES_PER_SECOND -> subject.nodes() * durationModel.nodeBytesPerSecond();
+            case PAST_RETURN -> 0;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return plural;
+    }
+}

@@ -1,0 +1,106 @@
+package io.convoy.simulation.forecast;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Program;
+import io.convoy.program.model.Wave;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.simulation.run.RandomnessModel;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.simulation.run.SimulationResult;
+import io.convoy.simulation.run.Simulator;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+
+/**
+ * Searches for the order of clusters within their waves that ends a program earliest, assuming expected step durations.
+ * It simulates the order of each {@link PriorityRule}, and then tries to improve the best one by moving late clusters
+ * forward. The result never ends later than the original program, and pilots remain pilots. The search is
+ * deterministic.
+ */
+public final class ClusterOrderOptimizer {
+
+    private static final int RANDOM_TRIES = 24;
+    private static final int LATE_CLUSTER_COUNT = 12;
+
+    private final Program program;
+    private final List<SchedulingSubject> fleet;
+    private final Instant start;
+    private final Set<ClusterName> pilots;
+    private SimulationResult best;
+
+    private ClusterOrderOptimizer(Program program, List<SchedulingSubject> fleet, Instant start) {
+        this.program = program;
+        this.fleet = fleet;
+        this.start = start;
+        best = simulate(program);
+        pilots = best.roster().members().stream()
+                .filter(ProgramMember::isPilot)
+                .map(ProgramMember::cluster)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Returns the program with each wave's clusters listed in the best order found, or the original program if every
+     * other order is worse.
+     */
+    public static Program optimize(Program program, List<SchedulingSubject> fleet, Instant start) {
+        ClusterOrderOptimizer optimizer = new ClusterOrderOptimizer(program, fleet, start);
+        optimizer.search();
+        return optimizer.best.roster().program();
+    }
+
+    private void search() {
+        ProgramRoster roster = best.roster();
+        for (PriorityRule rule : PriorityRule.all()) {
+            double[] priorities = rule.computePriorities(roster);
+            List<ProgramMember> order = new ArrayList<>(roster.members());
+            order.sort(Comparator.comparingDouble(member -> -priorities[member.place()]));
+            keepIfNotWorse(order);
+        }
+        SplittableRandom random = new SplittableRandom(1);
+        for (int attempt = 0; attempt < RANDOM_TRIES; attempt++) {
+            tryMovingLateCluster(random);
+        }
+    }
+
+    private void tryMovingLateCluster(SplittableRandom random) {
+        List<ProgramMember> order = new ArrayList<>(best.roster().members());
+        List<ProgramMember> lateClusters = order.stream()
+                .sorted(Comparator.comparing((ProgramMember member) -> best.ends().get(member.place()))
+                        .reversed())
+                .limit(LATE_CLUSTER_COUNT)
+                .toList();
+        if (lateClusters.isEmpty()) {
+            return;
+        }
+        ProgramMember chosen = lateClusters.get(random.nextInt(lateClusters.size()));
+        order.remove(chosen);
+        order.add(random.nextInt(chosen.place() + 1), chosen);
+        keepIfNotWorse(order);
+    }
+
+    private void keepIfNotWorse(List<ProgramMember> order) {
+        List<Wave> waves = program.waves().stream()
+                .map(wave -> wave.withExactClusters(order.stream()
+                        .filter(member -> member.wave().name().equals(wave.name()))
+                        .map(ProgramMember::cluster)
+                        .sorted(Comparator.comparing(cluster -> !pilots.contains(cluster)))
+                        .toList()))
+                .toList();
+        SimulationResult result = simulate(program.withWaves(waves));
+        if (!result.lastEnd().isAfter(best.lastEnd())) {
+            best = result;
+        }
+    }
+
+    private SimulationResult simulate(Program candidate) {
+        return Simulator.simulate(Scenario.fromStart(ProgramRoster.of(candidate, fleet), start, RandomnessModel.DETERMINISTIC), 1);
+    }
+}

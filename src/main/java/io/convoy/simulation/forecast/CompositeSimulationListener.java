@@ -1,0 +1,57 @@
+package io.convoy.simulation.forecast;
+
+import io.convoy.base.Actor;
+import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.Hold;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.WaveState;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.simulation.run.SimulationListener;
+import io.convoy.simulation.run.SimulatedRun;
+import java.time.Instant;
+import java.util.List;
+
+/** Forwards every simulation event to several listeners. */
+record CompositeSimulationListener(List<SimulationListener> listeners) implements SimulationListener {
+
+    @Override
+    public void onProgramLoaded(Instant at) {
+        listeners.forEach(listener -> listener.onProgramLoaded(at));
+    }
+
+    @Override
+    public void onWaveStateChanged(Instant at, String wave, WaveState state, String reason, Actor actor) {
+        listeners.forEach(listener -> listener.onWaveStateChanged(at, wave, state, reason, actor));
+    }
+
+    @Override
+    public void onHoldSet(Hold hold) {
+        listeners.forEach(listener -> listener.onHoldSet(hold));
+    }
+
+    @Override
+    public void onHoldRemoved(Instant at, HoldScope scope) {
+        listeners.forEach(listener -> listener.onHoldRemoved(at, scope));
+    }
+
+    @Override
+    public void onClusterAction(Instant at, ProgramMember member, String action) {
+        listeners.forEach(listener -> listener.onClusterAction(at, member, action));
+    }
+
+    @Override
+    public void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {
+        listeners.forEach(listener -> listener.onRunAction(at, run, action, actor));
+    }
+
+    @Override
+    public void onAdmissionDecided(Instant at, List<AdmissionDecision> decisions) {
+        listeners.forEach(listener -> listener.onAdmissionDecided(at, decisions));
+    }
+
+    @Override
+    public void onInstantSettled(ProgramSituation situation) {
+        listeners.forEach(listener -> listener.onInstantSettled(situation));
+    }
+}

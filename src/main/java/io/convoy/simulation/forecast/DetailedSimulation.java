@@ -1,0 +1,39 @@
+package io.convoy.simulation.forecast;
+
+import io.convoy.audit.AuditAction;
+import io.convoy.base.ClusterName;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.simulation.run.SimulationResult;
+import io.convoy.simulation.run.Simulator;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * One simulation of a program with all its details.
+ *
+ * @param auditActions the entries that the server would have written to its audit log
+ * @param criticalChain the critical chain from the program's start to its end
+ * @param unfinishedReasons what permanently blocks each cluster that never finished
+ */
+public record DetailedSimulation(
+        SimulationResult result,
+        List<AuditAction> auditActions,
+        List<ChainLink> criticalChain,
+        Map<String, String> unfinishedReasons,
+        Map<ClusterName, List<Stretch>> stretches) {
+
+    /** A period of a run. {@code what} is the name of its step, {@code back}, {@code attention}, or empty while the run was withheld. */
+    public record Stretch(Instant from, Instant to, String what) {}
+
+    public static DetailedSimulation of(Scenario scenario, long seed) {
+        SimulatedAuditLog auditLog = new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
+        DelayRecorder delayRecorder = new DelayRecorder();
+        SimulationResult result = Simulator.simulate(scenario, seed, new CompositeSimulationListener(List.of(auditLog, delayRecorder)));
+        Map<ClusterName, List<Stretch>> stretches =
+                result.roster().members().stream().collect(Collectors.toMap(ProgramMember::cluster, delayRecorder::segmentsOf));
+        return new DetailedSimulation(result, auditLog.actions(), CriticalChain.of(result, delayRecorder), delayRecorder.describeUnfinished(result), stretches);
+    }
+}

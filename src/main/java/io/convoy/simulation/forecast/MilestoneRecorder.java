@@ -1,0 +1,46 @@
+package io.convoy.simulation.forecast;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.simulation.run.SimulationListener;
+import io.convoy.simulation.run.SimulatedRun;
+import io.convoy.simulation.run.SimulatedStep;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Records when each simulated cluster starts its client cutover, and when it passes its point of no return. */
+final class MilestoneRecorder implements SimulationListener {
+
+    /**
+     * The plan phases in which clients move from the source to the target. For a cluster without a plan, these are step
+     * names.
+     */
+    private static final Set<String> CUTOVER_PHASES = Set.of("cutover", "consumers", "producers", "move-controllers");
+
+    private final Map<ClusterName, Instant> cutovers = new LinkedHashMap<>();
+    private final Map<ClusterName, Instant> pointsOfNoReturn = new LinkedHashMap<>();
+
+    Map<ClusterName, Instant> cutovers() {
+        return cutovers;
+    }
+
+    Map<ClusterName, Instant> pointsOfNoReturn() {
+        return pointsOfNoReturn;
+    }
+
+    @Override
+    public void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {
+        if (!action.equals("step.begun") || run.isRollingBack()) {
+            return;
+        }
+        SimulatedStep simulatedStep = run.currentStep();
+        if (CUTOVER_PHASES.contains(simulatedStep.phase())) {
+            cutovers.putIfAbsent(run.member.cluster(), at);
+        }
+        if (simulatedStep.passesPointOfNoReturn()) {
+            pointsOfNoReturn.putIfAbsent(run.member.cluster(), at);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.convoy.simulation.forecast;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.model.FailureLimit;
+import io.convoy.program.model.Limit;
+import io.convoy.program.model.Limits;
+import io.convoy.program.model.Program;
+import io.convoy.program.model.Wave;
+import io.convoy.program.selection.Dimension;
+import io.convoy.program.selection.SchedulingSubject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Proposes a first program for a fleet, for an operator to edit. It starts with a few small pilots, followed by waves
+ * of equal risk with the small and less important clusters first. Clusters that share a ZooKeeper ensemble stay in one
+ * wave and migrate one at a time.
+ */
+public final class ProgramProposer {
+
+    private static final int PILOT_COUNT = 4;
+    private static final int CLUSTERS_PER_WAVE = 40;
+    private static final Set<String> IMPORTANT_TIERS = Set.of("gold", "platinum", "critical");
+
+    private ProgramProposer() {}
+
+    /** The clusters that must be in the same wave. Their risk is their total number of nodes. */
+    private record ClusterGroup(List<SchedulingSubject> clusters) {
+        boolean isImportant() {
+            return clusters.stream().anyMatch(cluster -> cluster.traits().valuesIn(Dimension.TIER).stream()
+                    .anyMatch(IMPORTANT_TIERS::contains));
+        }
+
+        boolean isProduction() {
+            return clusters.stream()
+                    .anyMatch(cluster ->
+                            cluster.traits().valuesIn(Dimension.ENVIRONMENT).contains("production"));
+        }
+
+        long risk() {
+            return clusters.stream().mapToLong(SchedulingSubject::nodes).sum();
+        }
+    }
+
+    public static Program propose(List<SchedulingSubject> fleet) {
+        List<ClusterGroup> groups = new ArrayList<>(groupByZooKeeper(fleet));
+        groups.sort(Comparator.comparing(ClusterGroup::isProduction)
+                .thenComparing(ClusterGroup::isImportant)
+                .thenComparingLong(ClusterGroup::risk));
+        List<List<SchedulingSubject>> waves = new ArrayList<>();
+        waves.add(takePilots(groups));
+        waves.addAll(splitByEqualRisk(groups, Math.max(1, (fleet.size() + CLUSTERS_PER_WAVE - 1) / CLUSTERS_PER_WAVE)));
+        return Program.of(proposeLimits(fleet.size()), toWaves(waves));
+    }
+
+    private static List<ClusterGroup> groupByZooKeeper(List<SchedulingSubject> fleet) {
+        Map<String, List<SchedulingSubject>> byZooKeeper = new LinkedHashMap<>();
+        for (SchedulingSubject subject : fleet) {
+            String key = subject.traits().valuesIn(Dimension.ZOOKEEPER).stream()
+                    .findFirst()
+                    .orElse("alone " + subject.name());
+            byZooKeeper.computeIfAbsent(key, unusedKey -> new ArrayList<>()).add(subject);
+        }
+        return byZooKeeper.values().stream().map(ClusterGroup::new).toList();
+    }
+
+    /** Removes the first single-cluster groups of each kind from the list, and returns their clusters as pilots. */
+    private static List<SchedulingSubject> takePilots(List<ClusterGroup> groups) {
+        List<SchedulingSubject> pilots = new ArrayList<>();
+        for (String kind : List.of("kafka", "cassandra")) {
+            List<ClusterGroup> ofKind = groups.stream()
+                    .filter(group -> group.clusters().size() == 1)
+                    .filter(group ->
+                            group.clusters().get(0).traits().valuesIn(Dimension.KIND).contains(kind))
+                    .limit(PILOT_COUNT / 2)
+                    .toList();
+            groups.removeAll(ofKind);
+            ofKind.forEach(group -> pilots.addAll(group.clusters()));
+        }
+        return pilots;
+    }
+
+    private static List<List<SchedulingSubject>> splitByEqualRisk(List<ClusterGroup> groups, int waveCount) {
+        long totalRisk = groups.stream().mapToLong(ClusterGroup::risk).sum();
+        List<List<SchedulingSubject>> parts = new ArrayList<>();
+        for (int part = 0; part < waveCount; part++) {
+            parts.add(new ArrayList<>());
+        }
+        long cumulativeRisk = 0;
+        for (ClusterGroup group : groups) {
+            parts.get((int) Math.min(waveCount - 1, cumulativeRisk * waveCount / Math.max(1, totalRisk)))
+                    .addAll(group.clusters());
+            cumulativeRisk += group.risk();
+        }
+        return parts;
+    }
+
+    private static Limits proposeLimits(int clusterCount) {
+        int maxConcurrent = Math.max(1, Math.min(10, clusterCount / 20));
+        return new Limits(
+                Optional.of(maxConcurrent),
+                Optional.empty(),
+                List.of(
+                        clusterLimit(Dimension.REGION, Math.max(1, maxConcurrent / 2)),
+                        clusterLimit(Dimension.ZOOKEEPER, 1),
+                        clusterLimit(Dimension.TEAM, 2)));
+    }
+
+    private static Limit clusterLimit(Dimension dimension, int maxClusters) {
+        return new Limit(
+                dimension,
+                Optional.empty(),
+                Optional.of((long) maxClusters),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static List<Wave> toWaves(List<List<SchedulingSubject>> parts) {
+        List<List<SchedulingSubject>> waves =
+                parts.stream().filter(part -> !part.isEmpty()).toList();
+        return Stream.iterate(0, index -> index + 1)
+                .limit(waves.size())
+                .map(index -> createWave(index, waves))
+                .toList();
+    }
+
+    private static Wave createWave(int index, List<List<SchedulingSubject>> waves) {
+        boolean isPilotWave = index == 0;
+        List<ClusterName> clusters =
+                waves.get(index).stream().map(SchedulingSubject::name).toList();
+        return new Wave(
+                isPilotWave ? "pilots" : "wave-" + index,
+                clusters,
+                Optional.empty(),
+                Optional.empty(),
+                isPilotWave ? List.of() : List.of(index == 1 ? "pilots" : "wave-" + (index - 1)),
+                Optional.empty(),
+                Optional.of(isPilotWave ? 0 : 1),
+                Optional.of(Duration.ofDays(isPilotWave ? 7 : 2)),
+                Optional.of(Duration.ofDays(1)),
+                Optional.of(new FailureLimit(Optional.of(isPilotWave ? 0 : 2), Optional.empty())));
+    }
+}

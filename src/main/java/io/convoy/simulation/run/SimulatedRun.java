@@ -1,0 +1,108 @@
+package io.convoy.simulation.run;
+
+import io.convoy.execution.run.RunState;
+import io.convoy.program.model.ProgramMember;
+import java.util.UUID;
+
+/** The mutable state of one run in a simulation. */
+public final class SimulatedRun {
+
+    /** The state of the work of the current step. */
+    enum WorkState {
+        NONE,
+        UNDER_WAY,
+        COMPLETE,
+        FAILED
+    }
+
+    public final ProgramMember member;
+    final StepSchedule schedule;
+    final int runNumber;
+    public final UUID id;
+    private final int[] forwardAttempts;
+    private final int[] undoAttempts;
+    private RunState state = new RunState.Pending();
+    private WorkState workState = WorkState.NONE;
+    private boolean started;
+
+    /**
+     * Creates a pending run.
+     *
+     * @param runNumber the one-based number among the cluster's runs; 0 for a run that started before the simulation
+     */
+    SimulatedRun(ProgramMember member, StepSchedule schedule, int runNumber, UUID id) {
+        this.member = member;
+        this.schedule = schedule;
+        this.runNumber = runNumber;
+        this.id = id;
+        this.forwardAttempts = new int[schedule.steps().size()];
+        this.undoAttempts = new int[forwardAttempts.length];
+    }
+
+    public RunState state() {
+        return state;
+    }
+
+    WorkState workState() {
+        return workState;
+    }
+
+    void setWorkState(WorkState next) {
+        workState = next;
+    }
+
+    /** Returns the run's state as an active one. A pending run counts as being at its schedule's current step. */
+    RunState.Active activeState() {
+        return state instanceof RunState.Pending pending ? initialState(pending) : (RunState.Active) state;
+    }
+
+    private RunState.Active initialState(RunState.Pending pending) {
+        return schedule.currentIndex() == 0 ? pending.started() : RunState.inProgressAt(schedule.currentIndex(), RunState.Direction.FORWARD);
+    }
+
+    void setState(RunState next) {
+        state = next;
+    }
+
+    int stepIndex() {
+        return activeState().step();
+    }
+
+    public SimulatedStep currentStep() {
+        return schedule.steps().get(stepIndex());
+    }
+
+    public boolean isRollingBack() {
+        return activeState().direction() == RunState.Direction.BACK;
+    }
+
+    boolean isFirstStep() {
+        return !started;
+    }
+
+    /** Returns the number of the current attempt at the current step and direction. */
+    public int attempt() {
+        return (isRollingBack() ? undoAttempts : forwardAttempts)[stepIndex()];
+    }
+
+    void beginAttempt() {
+        state = activeState().resume();
+        workState = WorkState.UNDER_WAY;
+        started = true;
+        (isRollingBack() ? undoAttempts : forwardAttempts)[stepIndex()]++;
+    }
+
+    RunState stateAfterStep() {
+        return activeState().stepCompleted(schedule.steps().size());
+    }
+
+    boolean isPastPointOfNoReturn() {
+        for (int index = 0; index < forwardAttempts.length; index++) {
+            boolean begun = forwardAttempts[index] > 0 || index < schedule.currentIndex();
+            if (begun && schedule.steps().get(index).passesPointOfNoReturn()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

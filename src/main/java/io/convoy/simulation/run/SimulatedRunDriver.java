@@ -1,0 +1,205 @@
+package io.convoy.simulation.run;
+
+import io.convoy.base.Actor;
+import io.convoy.execution.run.RunState;
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.NextStep;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.StepAdmission;
+import io.convoy.program.decide.WithholdReason;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.simulation.run.SimulatedRun.WorkState;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Advances simulated runs from step to step, as far as {@link StepAdmission} allows. */
+public final class SimulatedRunDriver {
+
+    public static final Actor SIMULATED_OPERATOR = new Actor("simulated-operator");
+
+    private final ProgramRoster roster;
+    private final EventQueue eventQueue;
+    private final SimulationState simulationState;
+    private final SimulationRandom simulationRandom;
+    private final SimulationListener listener;
+    private final Set<SimulatedRun> withheldRuns = new LinkedHashSet<>();
+
+    SimulatedRunDriver(ProgramRoster roster, EventQueue eventQueue, SimulationState simulationState, SimulationRandom simulationRandom, SimulationListener listener) {
+        this.roster = roster;
+        this.eventQueue = eventQueue;
+        this.simulationState = simulationState;
+        this.simulationRandom = simulationRandom;
+        this.listener = listener;
+    }
+
+    /** Continues a run that started before the simulation. */
+    void adoptRunInProgress(SimulatedRun run) {
+        if (simulationState.progressOf(run.member).needsAttention()) {
+            run.setState(run.activeState().needsAttention("It needed attention when the simulation began"));
+            scheduleOperatorReaction(run);
+            return;
+        }
+        run.beginAttempt();
+        scheduleStepEnd(run);
+    }
+
+    /** Starts the run's next step, or ends the step whose work is over, if admission allows it. */
+    void advance(SimulatedRun run) {
+        withheldRuns.remove(run);
+        if (!run.state().isDriven() || run.workState() == WorkState.UNDER_WAY) {
+            return;
+        }
+        Optional<WithholdReason> withholdReason = findWithholdReason(run);
+        if (withholdReason.isPresent()) {
+            withholdRun(run, withholdReason.get());
+        } else if (run.workState() == WorkState.NONE) {
+            beginStep(run);
+        } else {
+            endStep(run);
+        }
+    }
+
+    /** Checks admission again for all withheld runs. */
+    void retryWithheldRuns() {
+        if (!withheldRuns.isEmpty()) {
+            List.copyOf(withheldRuns).forEach(this::advance);
+        }
+    }
+
+    void pauseRun(SimulatedRun run) {
+        boolean canPause = run.state().isDriven() || run.state() instanceof RunState.NeedsAttention;
+        if (canPause) {
+            changeState(run, run.activeState().paused("Paused with its wave"), Actor.CONVOY);
+            setNeedsAttention(run, false);
+        }
+    }
+
+    void resumeRun(SimulatedRun run) {
+        if (run.state() instanceof RunState.Paused paused) {
+            changeState(run, paused.resume(), SIMULATED_OPERATOR);
+            advance(run);
+        }
+    }
+
+    private Optional<WithholdReason> findWithholdReason(SimulatedRun run) {
+        SimulatedStep simulatedStep = run.currentStep();
+        boolean begun = run.workState() != WorkState.NONE;
+        NextStep nextStep = new NextStep(simulatedStep.interruptible(), begun, simulationRandom.p90Duration(simulatedStep), run.isRollingBack());
+        boolean passesPointOfNoReturn = simulatedStep.passesPointOfNoReturn() && !begun && !run.isRollingBack();
+        return StepAdmission.findWithholdReason(run.member, simulationState.holds(), nextStep, eventQueue.now())
+                .or(() -> passesPointOfNoReturn
+                        ? StepAdmission.checkPointOfNoReturnLimits(roster, simulationState.situationAt(eventQueue.now()), run.member)
+                        : Optional.empty());
+    }
+
+    private void withholdRun(SimulatedRun run, WithholdReason withholdReason) {
+        withheldRuns.add(run);
+        Optional<java.time.Instant> releaseTime = withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
+        run.setState(run.activeState().waits(releaseTime.orElse(eventQueue.now()), withholdReason.kind()));
+        releaseTime.map(EventQueue::ceilToEpochSecond).ifPresent(releaseSecond -> eventQueue.scheduleAt(releaseSecond, () -> retryIfWithheld(run)));
+    }
+
+    private void retryIfWithheld(SimulatedRun run) {
+        if (withheldRuns.contains(run)) {
+            advance(run);
+        }
+    }
+
+    private void beginStep(SimulatedRun run) {
+        if (run.isFirstStep()) {
+            listener.onRunAction(eventQueue.now(), run, "run.started", Actor.CONVOY);
+        }
+        run.beginAttempt();
+        listener.onRunAction(eventQueue.now(), run, "step.begun", Actor.CONVOY);
+        if (run.currentStep().passesPointOfNoReturn() && !run.isRollingBack()) {
+            simulationState.markPastPointOfNoReturn(run.member);
+        }
+        scheduleStepEnd(run);
+    }
+
+    private void scheduleStepEnd(SimulatedRun run) {
+        SimulatedStep simulatedStep = run.currentStep();
+        if (run.isRollingBack()) {
+            eventQueue.scheduleAfter(simulationRandom.undoSeconds(simulatedStep), () -> onWorkEnded(run, WorkState.COMPLETE));
+            return;
+        }
+        java.time.Duration elapsed = run.runNumber == 0 && run.stepIndex() == run.schedule.currentIndex()
+                ? run.schedule.elapsed()
+                : java.time.Duration.ZERO;
+        int occurrence = run.runNumber * 1000 + run.attempt();
+        SimulationRandom.AttemptDraw draw = simulationRandom.drawAttempt(run.member.place(), run.stepIndex(), occurrence, simulatedStep, elapsed);
+        eventQueue.scheduleAfter(draw.seconds(), () -> onWorkEnded(run, draw.fails() ? WorkState.FAILED : WorkState.COMPLETE));
+    }
+
+    private void onWorkEnded(SimulatedRun run, WorkState workState) {
+        run.setWorkState(workState);
+        advance(run);
+    }
+
+    private void endStep(SimulatedRun run) {
+        boolean failed = run.workState() == WorkState.FAILED;
+        if (failed) {
+            listener.onRunAction(eventQueue.now(), run, "step.gave-up", Actor.CONVOY);
+            run.setWorkState(WorkState.NONE);
+            run.setState(run.activeState().needsAttention("Simulated failure"));
+            setNeedsAttention(run, true);
+            scheduleOperatorReaction(run);
+            return;
+        }
+        RunState nextState = run.stateAfterStep();
+        String action = run.isRollingBack() ? "step.undone" : "step.done";
+        listener.onRunAction(eventQueue.now(), run, nextState.isFinal() ? action + ".last" : action, Actor.CONVOY);
+        run.setWorkState(WorkState.NONE);
+        run.setState(nextState);
+        if (nextState.isFinal()) {
+            Phase phase = nextState instanceof RunState.Succeeded ? Phase.SUCCEEDED : Phase.ROLLED_BACK;
+            simulationState.setProgress(run.member, ClusterProgress.of(phase, eventQueue.now()));
+        } else {
+            advance(run);
+        }
+    }
+
+    /** Schedules the operator's decision about a failed run, after a random reaction time. */
+    private void scheduleOperatorReaction(SimulatedRun run) {
+        int occurrence = run.runNumber * 1000 + run.stepIndex() * 100 + run.attempt();
+        long reactionSeconds = simulationRandom.drawReactionSeconds(run.member.place(), occurrence);
+        eventQueue.scheduleAfter(reactionSeconds, () -> retryOrRollBack(run));
+    }
+
+    private void retryOrRollBack(SimulatedRun run) {
+        if (!(run.state() instanceof RunState.NeedsAttention attention)) {
+            return;
+        }
+        int occurrence = run.runNumber * 1000 + run.attempt();
+        boolean rollsBack = !run.isPastPointOfNoReturn() && simulationRandom.drawRollbackDecision(run.member.place(), run.stepIndex(), occurrence);
+        changeState(run, rollsBack ? attention.rollBack() : attention.resume(), SIMULATED_OPERATOR);
+        setNeedsAttention(run, false);
+        advance(run);
+    }
+
+    private void changeState(SimulatedRun run, RunState nextState, Actor actor) {
+        run.setState(nextState);
+        listener.onRunAction(eventQueue.now(), run, "run." + nextState.word().toLowerCase(Locale.ROOT), actor);
+    }
+
+    private void setNeedsAttention(SimulatedRun run, boolean needsAttention) {
+        ProgramMember member = run.member;
+        ClusterProgress progress = simulationState.progressOf(member);
+        if (progress.needsAttention() != needsAttention) {
+            simulationState.setProgress(
+                    member,
+                    new ClusterProgress(
+                            progress.phase(), progress.since(), progress.pastPointOfNoReturn(), needsAttention, Optional.empty()));
+        }
+    }
+
+    /** Returns the withheld runs, which helps to diagnose a program that never ends. */
+    List<SimulatedRun> withheldRuns() {
+        return new ArrayList<>(withheldRuns);
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.simulation.run;
+
+import io.convoy.base.Actor;
+import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.Hold;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.WaveState;
+import io.convoy.program.model.ProgramMember;
+import java.time.Instant;
+import java.util.List;
+
+/** Receives the events of a simulated program. */
+public interface SimulationListener {
+
+    /** A listener that ignores all events, for simulations of which only the result is needed. */
+    SimulationListener NO_OP = new SimulationListener() {};
+
+    default void onProgramLoaded(Instant at) {}
+
+    default void onWaveStateChanged(Instant at, String wave, WaveState state, String reason, Actor actor) {}
+
+    default void onHoldSet(Hold hold) {}
+
+    default void onHoldRemoved(Instant at, HoldScope scope) {}
+
+    /** Called for the audit actions {@code plan.approved}, {@code cluster.retried} and {@code cluster.skipped}. */
+    default void onClusterAction(Instant at, ProgramMember member, String action) {}
+
+    /** Called for each audit action of a run. For step actions, it is called before the run enters its next state. */
+    default void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {}
+
+    default void onAdmissionDecided(Instant at, List<AdmissionDecision> decisions) {}
+
+    /** Called after all events of one instant have been processed. */
+    default void onInstantSettled(ProgramSituation situation) {}
+}

@@ -1,0 +1,99 @@
+package io.convoy.simulation.run;
+
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/**
+ * The random draws of one simulation. Each draw has its own generator, derived from the seed and the draw's purpose. A
+ * step therefore takes the same time in two programs that differ only in a limit, regardless of the order of events.
+ */
+final class SimulationRandom {
+
+    private static final int REACTION_STREAM = 1_000_000;
+    private static final int RUN_ID_STREAM = 2_000_000;
+    private static final int MAX_REDRAWS = 64;
+
+    private final long seed;
+    private final RandomnessModel randomness;
+    private final double durationFactor;
+
+    SimulationRandom(long seed, RandomnessModel randomness) {
+        this.seed = seed;
+        this.randomness = randomness;
+        double sigma = Math.log(randomness.calibration().p90() / randomness.calibration().median()) / RandomnessModel.Z_SCORE_P90;
+        this.durationFactor = randomness.calibration().median() * Math.exp(sigma * randomFor(-1, 0, 0).nextGaussian());
+    }
+
+    /** The duration and result of one attempt at a step. */
+    record AttemptDraw(long seconds, boolean fails) {}
+
+    AttemptDraw drawAttempt(int memberIndex, int stepIndex, int attempt, SimulatedStep simulatedStep, Duration elapsed) {
+        SplittableRandom random = randomFor(memberIndex, stepIndex, attempt);
+        long seconds = Math.max(0, drawDurationSeconds(simulatedStep, elapsed, random) - elapsed.toSeconds());
+        double failureProbability = randomness.failureModel().failureProbability();
+        boolean fails = failureProbability > 0 && random.nextDouble() < failureProbability;
+        return new AttemptDraw(fails ? (long) (seconds * random.nextDouble()) : seconds, fails);
+    }
+
+    /**
+     * Draws a step's total duration from a log-normal distribution, conditional on it being at least the elapsed time.
+     */
+    private long drawDurationSeconds(SimulatedStep simulatedStep, Duration elapsed, SplittableRandom random) {
+        double median = simulatedStep.expected().toSeconds() * durationFactor;
+        if (!randomness.variesDurations()) {
+            return Math.round(median);
+        }
+        double sigma = Math.log(simulatedStep.p90Factor()) / RandomnessModel.Z_SCORE_P90;
+        for (int redraws = 0; redraws < MAX_REDRAWS; redraws++) {
+            double seconds = median * Math.exp(sigma * random.nextGaussian());
+            if (seconds >= elapsed.toSeconds()) {
+                return Math.round(seconds);
+            }
+        }
+        return elapsed.toSeconds() * 11 / 10;
+    }
+
+    /** Returns the duration that admission assumes before it starts an uninterruptible step. */
+    Duration p90Duration(SimulatedStep simulatedStep) {
+        return randomness.calibration().p90Duration(simulatedStep.expected());
+    }
+
+    long undoSeconds(SimulatedStep simulatedStep) {
+        return Math.round(simulatedStep.undoDuration().toSeconds() * durationFactor);
+    }
+
+    boolean drawRollbackDecision(int memberIndex, int stepIndex, int attempt) {
+        return randomFor(memberIndex, REACTION_STREAM + stepIndex, attempt).nextDouble()
+                < randomness.failureModel().rollbackProbability();
+    }
+
+    /** Draws the time that an operator takes to react, in seconds. */
+    long drawReactionSeconds(int memberIndex, int occurrence) {
+        return drawDelaySeconds(randomness.failureModel().reactionTime(), memberIndex, occurrence);
+    }
+
+    long drawRetryDelaySeconds(int memberIndex, int occurrence) {
+        return drawDelaySeconds(randomness.failureModel().retryDelay(), memberIndex, occurrence);
+    }
+
+    private long drawDelaySeconds(Duration median, int memberIndex, int occurrence) {
+        double factor = randomness.variesDurations()
+                ? Math.exp(0.7 * randomFor(memberIndex, REACTION_STREAM - 1, occurrence).nextGaussian())
+                : 1;
+        return 1 + Math.round(median.toSeconds() * factor);
+    }
+
+    UUID drawRunId(int memberIndex, int runNumber) {
+        SplittableRandom random = randomFor(memberIndex, RUN_ID_STREAM, runNumber);
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    private SplittableRandom randomFor(int memberIndex, int stream, int occurrence) {
+        long mixed = seed;
+        mixed = (mixed ^ memberIndex) * 0x9E3779B97F4A7C15L;
+        mixed = (mixed ^ (mixed >>> 29) ^ stream) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ (mixed >>> 32) ^ occurrence) * 0x94D049BB133111EBL;
+        return new SplittableRandom(mixed ^ (mixed >>> 31));
+    }
+}

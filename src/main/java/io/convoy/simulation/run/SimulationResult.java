@@ -1,0 +1,63 @@
+package io.convoy.simulation.run;
+
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.ProgramMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of one simulation.
+ *
+ * @param starts when each cluster's first run started, in roster order; {@link Instant#MAX} if it never did
+ * @param ends when each cluster's last run ended, in the same form
+ * @param unfinished the clusters that never finished because they stayed blocked
+ */
+public record SimulationResult(ProgramRoster roster, Instant start, List<Instant> starts, List<Instant> ends, List<ProgramMember> unfinished) {
+
+    /** Returns the latest end among the clusters that finished. */
+    public Instant lastEnd() {
+        return roster.members().stream()
+                .map(this::endOf)
+                .flatMap(Optional::stream)
+                .max(Instant::compareTo)
+                .orElse(start);
+    }
+
+    /** Returns when all clusters have finished, or empty if one never does. */
+    public Optional<Instant> completionTime() {
+        return unfinished.isEmpty() ? Optional.of(lastEnd()) : Optional.empty();
+    }
+
+    /** Returns when all clusters of a wave have finished, or empty if one never does. */
+    public Optional<Instant> waveCompletionTime(String wave) {
+        boolean hasUnfinished = unfinished.stream().anyMatch(member -> member.wave().name().equals(wave));
+        return hasUnfinished ? Optional.empty() : Optional.of(lastEndInWave(wave).orElse(start));
+    }
+
+    public Duration duration() {
+        return Duration.between(start, lastEnd());
+    }
+
+    public Optional<Instant> startOf(ProgramMember member) {
+        return unlessNever(starts.get(member.place()));
+    }
+
+    public Optional<Instant> endOf(ProgramMember member) {
+        return unlessNever(ends.get(member.place()));
+    }
+
+    /** Returns the latest end among a wave's finished clusters, or empty if none finished. */
+    public Optional<Instant> lastEndInWave(String wave) {
+        return roster.members().stream()
+                .filter(member -> member.wave().name().equals(wave))
+                .map(this::endOf)
+                .flatMap(Optional::stream)
+                .max(Instant::compareTo);
+    }
+
+    private static Optional<Instant> unlessNever(Instant instant) {
+        return instant.equals(Instant.MAX) ? Optional.empty() : Optional.of(instant);
+    }
+}

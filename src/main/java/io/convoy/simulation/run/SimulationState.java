@@ -1,0 +1,123 @@
+package io.convoy.simulation.run;
+
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.Hold;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.WaveControlState;
+import io.convoy.program.model.ProgramMember;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The mutable state of a simulated program. {@link #situationAt} returns a live view, which must be used before the
+ * next change.
+ */
+final class SimulationState {
+
+    private final ClusterProgress[] progressByIndex;
+    private final List<ClusterProgress> progressView;
+    private final Map<String, WaveControlState> waves;
+    private final List<Hold> holds;
+    private boolean changed = true;
+    private boolean failed;
+    private final List<ProgramMember> endedMembers = new ArrayList<>();
+
+    SimulationState(ProgramSituation initialSituation) {
+        progressByIndex = initialSituation.clusterProgress().toArray(ClusterProgress[]::new);
+        progressView = Collections.unmodifiableList(Arrays.asList(progressByIndex));
+        waves = new HashMap<>(initialSituation.waves());
+        holds = new ArrayList<>(initialSituation.holds());
+    }
+
+    ProgramSituation situationAt(Instant now) {
+        return new ProgramSituation(progressView, waves, holds, now);
+    }
+
+    ClusterProgress progressOf(ProgramMember member) {
+        return progressByIndex[member.place()];
+    }
+
+    void setProgress(ProgramMember member, ClusterProgress newState) {
+        progressByIndex[member.place()] = newState;
+        changed = true;
+        failed |= newState.needsAttention() || newState.phase() == Phase.ROLLED_BACK;
+        if (newState.phase() == Phase.SUCCEEDED || newState.phase() == Phase.ROLLED_BACK) {
+            endedMembers.add(member);
+        }
+    }
+
+    /** Marks a cluster as migrating. This does not count as a change, because it cannot release another cluster. */
+    void markStarted(ProgramMember member, Instant now) {
+        progressByIndex[member.place()] = ClusterProgress.of(Phase.MOVING, now);
+    }
+
+    /**
+     * Marks a cluster as past its point of no return. This does not count as a change, because it cannot release
+     * another cluster.
+     */
+    void markPastPointOfNoReturn(ProgramMember member) {
+        ClusterProgress progress = progressOf(member);
+        progressByIndex[member.place()] =
+                new ClusterProgress(Phase.MOVING, progress.since(), true, progress.needsAttention(), Optional.empty());
+    }
+
+    /** Returns the clusters whose runs have ended since the last call. */
+    List<ProgramMember> drainEnded() {
+        if (endedMembers.isEmpty()) {
+            return List.of();
+        }
+        List<ProgramMember> drained = List.copyOf(endedMembers);
+        endedMembers.clear();
+        return drained;
+    }
+
+    void setWaveStatus(String wave, WaveControlState newState) {
+        waves.put(wave, newState);
+        changed = true;
+    }
+
+    void addHold(Hold hold) {
+        removeHold(hold.scope());
+        holds.add(hold);
+    }
+
+    void removeHold(HoldScope scope) {
+        holds.removeIf(hold -> hold.scope().equals(scope));
+        changed = true;
+    }
+
+    List<Hold> holds() {
+        return holds;
+    }
+
+    /** Forces admission to be evaluated again. */
+    void markChanged() {
+        changed = true;
+    }
+
+    /** Returns whether anything has changed since the last call. */
+    boolean getAndClearChanged() {
+        boolean previous = changed;
+        changed = false;
+        return previous;
+    }
+
+    boolean isChanged() {
+        return changed;
+    }
+
+    /** Returns whether a run has failed or was rolled back since the last call. */
+    boolean getAndClearFailed() {
+        boolean previous = failed;
+        failed = false;
+        return previous;
+    }
+}

@@ -1,0 +1,69 @@
+package io.convoy.wave.admission;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.plan.review.Approval;
+import io.convoy.program.decide.FailureThresholds;
+import io.convoy.program.decide.WaveState;
+import io.convoy.program.form.ProgramAuditDetails;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.wave.store.ProgramStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Carries out admission's decisions by starting runs and pausing waves. Joins the caller's transaction. */
+@ApplicationScoped
+class AdmissionActions {
+
+    private final ProgramStore store;
+    private final ApprovedPlans plans;
+    private final RunService runs;
+    private final WaveService waves;
+    private final AuditLog audit;
+
+    AdmissionActions(ProgramStore store, ApprovedPlans plans, RunService runs, WaveService waves, AuditLog audit) {
+        this.store = store;
+        this.plans = plans;
+        this.runs = runs;
+        this.waves = waves;
+        this.audit = audit;
+    }
+
+    boolean isAnyWaveStarted() {
+        return store.readWaveStatuses().values().stream().anyMatch(wave -> wave.state() == WaveState.STARTED);
+    }
+
+    /**
+     * Prevents other transactions from starting runs, changing the program or setting holds until this transaction
+     * ends.
+     */
+    void lockForAdmission() {
+        store.lockForAdmission();
+    }
+
+    void startRun(ProgramMember member) {
+        Approval approval = plans.findApproval(member.cluster()).orElseThrow();
+        Run run = runs.start(member.cluster(), member.wave().name(), approval.revision(), approval.digest(), Actor.CONVOY);
+        audit.record(Actor.CONVOY, "run.admitted", member.cluster().value(), auditDetails(member, run, approval));
+    }
+
+    void pauseWaves(List<FailureThresholds.Breach> breaches) {
+        store.lockProgram();
+        breaches.forEach(breach -> waves.pauseWave(breach.wave().name(), breach.reason(), Actor.CONVOY));
+    }
+
+    /** Returns the details that are needed to verify later, from the audit log alone, that no limit was exceeded. */
+    private static Map<String, Object> auditDetails(ProgramMember member, Run run, Approval approval) {
+        Map<String, Object> details = new TreeMap<>();
+        details.put("run", run.id().toString());
+        details.put("wave", member.wave().name());
+        details.put("plan", approval.digest().value());
+        details.put("soak", member.wave().clusterSoakDuration().toSeconds());
+        details.putAll(ProgramAuditDetails.describeCluster(member.subject()));
+        return details;
+    }
+}

@@ -1,0 +1,137 @@
+package io.convoy.wave.admission;
+
+import io.convoy.base.ClusterName;
+import io.convoy.database.DatabaseFailure;
+import io.convoy.execution.triggers.AdmissionDue;
+import io.convoy.program.decide.ClusterAdmission;
+import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.FailureThresholds;
+import io.convoy.program.model.ProgramMember;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/**
+ * Starts the clusters that admission allows, once a second and whenever an {@link AdmissionDue} event fires.
+ *
+ * <p>Each plan is first checked for staleness against its cluster, outside any transaction. Admission is then decided
+ * again and the run is started in one transaction that holds the program's lock.
+ */
+@ApplicationScoped
+class AdmissionCycle {
+
+    private static final Logger LOG = Logger.getLogger(AdmissionCycle.class);
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(15);
+
+    private final Map<ClusterName, Instant> retryAt = new ConcurrentHashMap<>();
+    private final ReentrantLock cycleLock = new ReentrantLock();
+    private final RosterCache rosterCache;
+    private final SituationReader situationReader;
+    private final AdmissionActions admissionActions;
+    private final ApprovedPlans plans;
+    private final Clock clock;
+
+    AdmissionCycle(RosterCache rosterCache, SituationReader situationReader, AdmissionActions admissionActions, ApprovedPlans plans, Clock clock) {
+        this.rosterCache = rosterCache;
+        this.situationReader = situationReader;
+        this.admissionActions = admissionActions;
+        this.plans = plans;
+        this.clock = clock;
+    }
+
+    @Scheduled(every = "1s", identity = "admission", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void runCycle() {
+        cycleLock.lock();
+        try {
+            admitClusters();
+        } finally {
+            cycleLock.unlock();
+        }
+    }
+
+    /** Runs a cycle immediately, because something that affects admission has changed. */
+    void onDue(@Observes AdmissionDue due) {
+        runCycle();
+    }
+
+    private void admitClusters() {
+        Instant now = clock.instant();
+        QuarkusTransaction.requiringNew().call(this::listStartableClusters).stream()
+                .filter(cluster -> !now.isBefore(retryAt.getOrDefault(cluster, Instant.MIN)))
+                .forEach(this::tryToStart);
+    }
+
+    /** Starts one cluster. A failure is logged and does not prevent other clusters from starting. */
+    private void tryToStart(ClusterName cluster) {
+        try {
+            if (checkPlanIsUsable(cluster)) {
+                QuarkusTransaction.requiringNew().run(() -> startIfStillAdmitted(cluster));
+            }
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.findIn(e).isPresent()) {
+                throw e;
+            }
+            retryAt.put(cluster, clock.instant().plus(RETRY_DELAY));
+            LOG.errorf(e, "%s could not be started; Convoy tries again. Other clusters are not affected", cluster);
+        }
+    }
+
+    /** Pauses the waves with too many failures, and then returns the clusters that may start. */
+    private List<ClusterName> listStartableClusters() {
+        if (!admissionActions.isAnyWaveStarted()) {
+            return List.of();
+        }
+        ProgramRoster roster = rosterCache.current();
+        ProgramSituation situation = situationReader.readSituation(roster);
+        List<FailureThresholds.Breach> breaches = FailureThresholds.findBreaches(roster, situation);
+        if (!breaches.isEmpty()) {
+            admissionActions.pauseWaves(breaches);
+            situation = situationReader.readSituation(roster);
+        }
+        return admittedMembers(roster, situation).map(ProgramMember::cluster).toList();
+    }
+
+    private static Stream<ProgramMember> admittedMembers(ProgramRoster roster, ProgramSituation situation) {
+        return ClusterAdmission.decideAll(roster, situation).stream()
+                .filter(AdmissionDecision.Start.class::isInstance)
+                .map(AdmissionDecision::member);
+    }
+
+    private void startIfStillAdmitted(ClusterName cluster) {
+        admissionActions.lockForAdmission();
+        ProgramRoster roster = rosterCache.current();
+        admittedMembers(roster, situationReader.readSituation(roster))
+                .filter(member -> member.cluster().equals(cluster))
+                .findFirst()
+                .ifPresent(admissionActions::startRun);
+    }
+
+    /**
+     * Returns whether the cluster's plan is up to date and operators exist for all its gates. If not, the cluster is
+     * neither checked nor logged again until the retry delay has passed.
+     */
+    private boolean checkPlanIsUsable(ClusterName cluster) {
+        Optional<String> objection = plans.findStaleness(cluster).or(() -> plans.findMissingOperators(cluster));
+        if (objection.isEmpty()) {
+            retryAt.remove(cluster);
+            return true;
+        }
+        retryAt.put(cluster, clock.instant().plus(RETRY_DELAY));
+        LOG.warnf("%s is not started: %s", cluster, objection.get());
+        return false;
+    }
+}

@@ -1,0 +1,29 @@
+package io.convoy.wave.admission;
+
+import io.convoy.execution.engine.SuccessListener;
+import io.convoy.execution.run.Run;
+import io.convoy.inventory.store.MigratedClusterStore;
+import io.convoy.nodestatus.ObservedMembers;
+import io.convoy.plan.model.ChangePlan;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/**
+ * Updates the inventory when a migration succeeds, so that the cluster's status and any later migration start from the
+ * target.
+ */
+@ApplicationScoped
+class MigrationRecorder implements SuccessListener {
+
+    private final MigratedClusterStore migratedClusters;
+    private final ObservedMembers members;
+
+    MigrationRecorder(MigratedClusterStore migratedClusters, ObservedMembers members) {
+        this.migratedClusters = migratedClusters;
+        this.members = members;
+    }
+
+    @Override
+    public void onSuccess(Run run, ChangePlan plan) {
+        migratedClusters.recordMigration(run.cluster(), plan.strategy(), members.findAddresses(run.cluster()));
+    }
+}

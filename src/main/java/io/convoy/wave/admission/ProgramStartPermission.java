@@ -1,0 +1,76 @@
+package io.convoy.wave.admission;
+
+import io.convoy.execution.engine.AdmissionLocks;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.StartPermission;
+import io.convoy.execution.run.UpcomingStep;
+import io.convoy.program.decide.NextStep;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.StepAdmission;
+import io.convoy.program.decide.WithholdReason;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Program;
+import io.convoy.program.model.Wave;
+import io.convoy.wave.store.HoldStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Withholds a run's next step during a hold, outside its windows, and at a point of no return whose limit is reached.
+ */
+@ApplicationScoped
+class ProgramStartPermission implements StartPermission {
+
+    private final HoldStore holds;
+    private final RosterCache rosterCache;
+    private final SituationReader situationReader;
+    private final AdmissionLocks admissionLocks;
+    private final DurationCalibrator calibrator;
+
+    ProgramStartPermission(HoldStore holds, RosterCache rosterCache, SituationReader situationReader, AdmissionLocks admissionLocks, DurationCalibrator calibrator) {
+        this.holds = holds;
+        this.rosterCache = rosterCache;
+        this.situationReader = situationReader;
+        this.admissionLocks = admissionLocks;
+        this.calibrator = calibrator;
+    }
+
+    @Override
+    public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
+        ProgramRoster roster = rosterCache.current();
+        ProgramMember member = roster.findMember(run.cluster()).orElseGet(() -> memberOutsideProgram(run, roster.program()));
+        return StepAdmission.findWithholdReason(member, holds.listHolds(), toNextStep(upcomingStep), now)
+                .or(() -> checkPointOfNoReturnLimit(roster, member, upcomingStep))
+                .map(WithholdReason::description);
+    }
+
+    private Optional<WithholdReason> checkPointOfNoReturnLimit(ProgramRoster roster, ProgramMember member, UpcomingStep upcomingStep) {
+        if (!upcomingStep.passesPointOfNoReturn()
+                || upcomingStep.begun()
+                || roster.findMember(member.cluster()).isEmpty()) {
+            return Optional.empty();
+        }
+        admissionLocks.lockPointOfNoReturn();
+        return StepAdmission.checkPointOfNoReturnLimits(roster, situationReader.readSituation(roster), member);
+    }
+
+    @Override
+    public Duration estimateP90(Duration expected) {
+        return calibrator.current().p90Duration(expected);
+    }
+
+    private static NextStep toNextStep(UpcomingStep upcomingStep) {
+        return new NextStep(upcomingStep.planned().apply().canBeInterrupted(), upcomingStep.begun(), upcomingStep.longest(), upcomingStep.isWayBack());
+    }
+
+    /**
+     * Creates a stand-in member for a cluster that was removed from the program, so that holds still apply to its run.
+     */
+    private ProgramMember memberOutsideProgram(Run run, Program program) {
+        Wave singleClusterWave = Wave.of(run.wave(), List.of(run.cluster()));
+        return rosterCache.buildSingleMember(Program.of(program.limits(), List.of(singleClusterWave)), run.cluster());
+    }
+}

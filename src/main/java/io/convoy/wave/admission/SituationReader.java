@@ -1,0 +1,101 @@
+package io.convoy.wave.admission;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.model.LimitMeasure;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.wave.store.SkipDecision;
+import io.convoy.wave.store.HoldStore;
+import io.convoy.wave.store.ProgramStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the stored state of every cluster, wave and hold that admission needs. Joins the caller's transaction. */
+@ApplicationScoped
+class SituationReader {
+
+    private final ProgramStore store;
+    private final HoldStore holds;
+    private final RunService runs;
+    private final ApprovedPlans plans;
+    private final Clock clock;
+
+    SituationReader(ProgramStore store, HoldStore holds, RunService runs, ApprovedPlans plans, Clock clock) {
+        this.store = store;
+        this.holds = holds;
+        this.runs = runs;
+        this.plans = plans;
+        this.clock = clock;
+    }
+
+    ProgramSituation readSituation(ProgramRoster roster) {
+        StoredFacts facts = new StoredFacts(
+                runs.latestByCluster(),
+                plans.snapshot(),
+                store.readSkipDecisions(),
+                roster.program().limits().hasBoundOn(LimitMeasure.PAST_RETURN));
+        return new ProgramSituation(
+                roster.members().stream().map(member -> determineProgress(member, facts)).toList(),
+                store.readWaveStatuses(),
+                holds.listHolds(),
+                clock.instant());
+    }
+
+    /**
+     * The data that is read once for all clusters.
+     *
+     * @param needsPointOfNoReturn whether a limit counts the runs past their point of no return, which requires a query
+     *     per run
+     */
+    private record StoredFacts(
+            Map<ClusterName, Run> latestRuns,
+            ApprovedPlans.PlanStatusSnapshot planStatus,
+            Map<ClusterName, SkipDecision> choices,
+            boolean needsPointOfNoReturn) {}
+
+    private ClusterProgress determineProgress(ProgramMember member, StoredFacts facts) {
+        ClusterName cluster = member.cluster();
+        Optional<Run> run = Optional.ofNullable(facts.latestRuns().get(cluster));
+        Optional<SkipDecision> choice = Optional.ofNullable(facts.choices().get(cluster));
+        if (run.isPresent() && !run.get().state().isFinal()) {
+            return progressOfActiveRun(run.get(), facts.needsPointOfNoReturn());
+        }
+        if (choice.filter(SkipDecision::isSkipped).isPresent()) {
+            return ClusterProgress.of(Phase.SKIPPED, choice.get().decidedAt());
+        }
+        if (run.isPresent() && !isRestartAuthorized(run.get(), choice, facts)) {
+            boolean succeeded = run.get().state() instanceof RunState.Succeeded;
+            return ClusterProgress.of(
+                    succeeded ? Phase.SUCCEEDED : Phase.ROLLED_BACK, run.get().changedAt());
+        }
+        return ClusterProgress.notStarted(
+                member.subject().isImported()
+                        ? facts.planStatus().findObstacle(cluster)
+                        : Optional.of("It is not in the inventory, or its entry cannot be read: import it"));
+    }
+
+    private ClusterProgress progressOfActiveRun(Run run, boolean needsPointOfNoReturn) {
+        return new ClusterProgress(
+                Phase.MOVING,
+                run.createdAt(),
+                needsPointOfNoReturn && runs.hasPassedPointOfNoReturn(run),
+                run.state() instanceof RunState.NeedsAttention,
+                Optional.empty());
+    }
+
+    private static boolean isRestartAuthorized(Run endedRun, Optional<SkipDecision> choice, StoredFacts facts) {
+        boolean wasRetried = choice.filter(decision -> !decision.isSkipped() && decision.decidedAt().isAfter(endedRun.changedAt()))
+                .isPresent();
+        // A retry does not restart an abandoned run, because its plan starts from a state that the cluster has left.
+        return (wasRetried && !(endedRun.state() instanceof RunState.Abandoned))
+                || facts.planStatus().isApprovedSince(endedRun);
+    }
+}

@@ -1,0 +1,128 @@
+package io.convoy.wave.admission;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.RunState;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.FailureThresholds;
+import io.convoy.program.decide.WaveControlState;
+import io.convoy.program.decide.WaveState;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Wave;
+import io.convoy.wave.store.ProgramStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Starts, pauses, resumes and aborts waves. */
+@ApplicationScoped
+public class WaveService {
+
+    private final ProgramStore store;
+    private final WaveReports reports;
+    private final RunService runs;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    WaveService(ProgramStore store, WaveReports reports, RunService runs, AuditLog audit, Clock clock) {
+        this.store = store;
+        this.reports = reports;
+        this.runs = runs;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    @Transactional
+    public void startWave(String wave, Actor actor) {
+        markStarted(wave, actor);
+    }
+
+    /** Stops admitting the wave's clusters, and pauses its runs at their next safe points. */
+    @Transactional
+    public void pauseWave(String wave, Actor actor) {
+        pauseWave(wave, "", actor);
+    }
+
+    void pauseWave(String wave, String reason, Actor actor) {
+        stopWave(wave, WaveState.PAUSED, reason, actor);
+    }
+
+    /**
+     * Continues admitting the wave's clusters and resumes its paused runs. The failures so far are acknowledged and no
+     * longer count against the wave.
+     */
+    @Transactional
+    public void resumeWave(String wave, Actor actor) {
+        markStarted(wave, actor);
+        runs.listActive().stream()
+                .filter(run -> run.wave().equals(wave) && run.state() instanceof RunState.Paused)
+                .forEach(run -> runs.resume(run.id(), actor));
+    }
+
+    /**
+     * Stops admitting the wave's clusters and pauses its runs. The operator then resumes or rolls back each run
+     * individually.
+     */
+    @Transactional
+    public void abortWave(String wave, Actor actor) {
+        stopWave(wave, WaveState.ABORTED, "", actor);
+    }
+
+    /** Returns who started the cluster's wave, or empty if that wave is not currently started. */
+    @Transactional
+    public Optional<Actor> findWaveStarter(ClusterName cluster) {
+        return reports.currentRoster()
+                .findMember(cluster)
+                .flatMap(member -> store.findWaveStarter(member.wave().name()))
+                .map(Actor::new);
+    }
+
+    private void markStarted(String name, Actor actor) {
+        Wave wave = requireWave(name);
+        store.lockProgram();
+        ProgramRoster roster = reports.currentRoster();
+        if (clustersOfWave(roster, name).isEmpty()) {
+            throw Refusal.conflict(
+                    "Wave " + name + " has no clusters, so nothing was started: name or select some in the"
+                            + " program (./convoy program FILE)");
+        }
+        int failures = FailureThresholds.countFailedClusters(roster, reports.readSituation(roster), wave);
+        saveAndAudit(name, new WaveControlState(WaveState.STARTED, failures, Optional.of(clustersOfWave(roster, name))), "", actor);
+    }
+
+    private static Set<ClusterName> clustersOfWave(ProgramRoster roster, String wave) {
+        return roster.members().stream()
+                .filter(member -> member.wave().name().equals(wave))
+                .map(ProgramMember::cluster)
+                .collect(Collectors.toSet());
+    }
+
+    private void stopWave(String name, WaveState state, String reason, Actor actor) {
+        requireWave(name);
+        store.lockProgram();
+        int acknowledgedFailures = store.readWaveStatuses().getOrDefault(name, WaveControlState.PLANNED).acknowledgedFailures();
+        saveAndAudit(name, new WaveControlState(state, acknowledgedFailures), reason, actor);
+        runs.listActive().stream().filter(run -> run.wave().equals(name)).forEach(run -> runs.pause(run.id(), actor));
+    }
+
+    private Wave requireWave(String name) {
+        return store.readProgram()
+                .findWave(name)
+                .orElseThrow(() ->
+                        Refusal.notFound("The program has no wave '" + name + "': ./convoy wave list shows them"));
+    }
+
+    private void saveAndAudit(String wave, WaveControlState status, String reason, Actor actor) {
+        store.saveWaveStatus(wave, status, actor.name(), clock.instant());
+        String action = "wave." + status.state().name().toLowerCase(Locale.ROOT);
+        audit.record(actor, action, wave, reason.isEmpty() ? Map.of() : Map.of("reason", reason));
+    }
+}

@@ -1,0 +1,57 @@
+package io.convoy.wave.people;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.Digest;
+import io.convoy.base.Refusal;
+import io.convoy.plan.review.Approval;
+import io.convoy.plan.review.PlanService;
+import io.convoy.simulation.run.StepSchedule;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Caches the step schedules of approved plans, so that each plan is read only once. If there are very many approvals,
+ * no plan is read, because a request is waiting.
+ */
+@ApplicationScoped
+class ApprovedScheduleCache {
+
+    private static final int MAX_APPROVALS = 2_000;
+
+    private final PlanService plans;
+    private final Map<Digest, StepSchedule> schedulesByDigest = new ConcurrentHashMap<>();
+
+    ApprovedScheduleCache(PlanService plans) {
+        this.plans = plans;
+    }
+
+    /** Returns the schedule of each cluster whose approved plan is readable. */
+    Map<ClusterName, StepSchedule> schedulesByCluster() {
+        Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
+        Map<ClusterName, StepSchedule> schedules = new HashMap<>();
+        if (approvals.size() <= MAX_APPROVALS) {
+            schedulesByDigest.keySet()
+                    .retainAll(approvals.values().stream().map(Approval::digest).toList());
+            approvals.forEach((cluster, approval) -> findSchedule(approval).ifPresent(schedule -> schedules.put(cluster, schedule)));
+        }
+        return schedules;
+    }
+
+    private Optional<StepSchedule> findSchedule(Approval approval) {
+        StepSchedule cached = schedulesByDigest.get(approval.digest());
+        if (cached != null) {
+            return Optional.of(cached);
+        }
+        try {
+            StepSchedule schedule = StepScheduleLoader.fromPlannedSteps(
+                    plans.requireRevision(approval.cluster(), approval.revision()).plan().steps());
+            schedulesByDigest.put(approval.digest(), schedule);
+            return Optional.of(schedule);
+        } catch (Refusal e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.convoy.wave.people;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.run.RunState.Direction;
+import io.convoy.execution.store.RunReport.StepStatus;
+import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.program.decide.ClusterAdmission;
+import io.convoy.program.decide.NextStep;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.StepAdmission;
+import io.convoy.program.decide.WithholdReason;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.wave.admission.ApprovedPlans;
+import io.convoy.wave.admission.WaveReports;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.Set;
+
+/** Explains a cluster's state, from admission's decision or from the cluster's run. */
+@ApplicationScoped
+public class ClusterExplainer {
+
+    /** The kinds of withhold reason that end without an operator's action. A start time is forecast only for these. */
+    private static final Set<String> SELF_RESOLVING_KINDS =
+            Set.of("WAVE_BEGINS", "WAVE_AFTER", "SOAKING", "PILOTS", "AFTER", "CLOSED", "AT_LIMIT");
+
+    private final WaveReports reports;
+    private final RunService runs;
+    private final ApprovedPlans plans;
+    private final ForecastService forecasts;
+
+    ClusterExplainer(WaveReports reports, RunService runs, ApprovedPlans plans, ForecastService forecasts) {
+        this.reports = reports;
+        this.runs = runs;
+        this.plans = plans;
+        this.forecasts = forecasts;
+    }
+
+    /**
+     * Explains a cluster's state. If nothing stored withholds the cluster, this reads the cluster itself, outside any
+     * transaction.
+     */
+    public Explanation explain(ClusterName cluster) {
+        return QuarkusTransaction.requiringNew().call(() -> explainUnlessWaitingToStart(cluster)).orElseGet(() -> explainWaitingCluster(cluster));
+    }
+
+    /**
+     * Explains a cluster that is in no wave, is skipped or has a run. Returns empty if the cluster is waiting to start.
+     */
+    private Optional<Explanation> explainUnlessWaitingToStart(ClusterName cluster) {
+        ProgramRoster roster = reports.currentRoster();
+        ProgramSituation situation = reports.readSituation(roster);
+        Optional<ProgramMember> member = roster.findMember(cluster);
+        Phase phase = member.map(candidate -> situation.progressOf(candidate).phase()).orElse(Phase.MOVING);
+        if (phase == Phase.SKIPPED) {
+            return Optional.of(idleExplanation(cluster, "It is skipped: ./convoy retry " + cluster + " includes it again"));
+        }
+        if (phase == Phase.NOT_STARTED) {
+            return Optional.empty();
+        }
+        return Optional.of(runs.findLatest(cluster)
+                .map(run -> explainRun(run, member, situation))
+                .orElseGet(() -> idleExplanation(cluster, "It is in no wave: name it in the program (./convoy program FILE)")));
+    }
+
+    private Explanation explainRun(Run run, Optional<ProgramMember> member, ProgramSituation situation) {
+        Optional<StepReport> step = run.state() instanceof RunState.Active state
+                ? runs.listSteps(run).stream().skip(state.step()).findFirst()
+                : Optional.empty();
+        Optional<WithholdReason> withholdReason = member.flatMap(candidate ->
+                step.flatMap(currentStep -> StepAdmission.findWithholdReason(candidate, situation.holds(), toNextStep(run, currentStep), situation.now())));
+        return RunExplainer.explain(run, step, withholdReason);
+    }
+
+    private static NextStep toNextStep(Run run, StepReport step) {
+        return new NextStep(
+                step.planned().apply().canBeInterrupted(),
+                step.status() != StepStatus.PENDING,
+                step.planned().expected(),
+                run.state() instanceof RunState.Active state && state.direction() == Direction.BACK);
+    }
+
+    private Explanation explainWaitingCluster(ClusterName cluster) {
+        Explanation explanation =
+                QuarkusTransaction.requiringNew().call(() -> explainAdmission(cluster)).orElseGet(() -> explainByReadingCluster(cluster));
+        boolean resolvesByItself = explanation.expectedRelease().isPresent()
+                || explanation.keptBy().filter(SELF_RESOLVING_KINDS::contains).isPresent();
+        return resolvesByItself ? explanation.withExpectedStart(forecasts.findExpectedStart(cluster)) : explanation;
+    }
+
+    /** Returns why admission withholds the cluster, or empty if admission would start it. */
+    private Optional<Explanation> explainAdmission(ClusterName cluster) {
+        ProgramRoster roster = reports.currentRoster();
+        return Optional.ofNullable(WaveReports.withholdReasonsByCluster(ClusterAdmission.decideAll(roster, reports.readSituation(roster)))
+                        .get(cluster))
+                .map(withholdReason -> explainUnapprovablePlan(cluster, withholdReason)
+                        .orElseGet(() -> new Explanation(
+                                cluster, false, withholdReason.description(), Optional.of(withholdReason.kind()), withholdReason.releaseTime())));
+    }
+
+    /** Reports a blocking finding or missing operators instead of asking for an approval that cannot succeed. */
+    private Optional<Explanation> explainUnapprovablePlan(ClusterName cluster, WithholdReason withholdReason) {
+        return Optional.of(withholdReason)
+                .filter(WithholdReason.Unready.class::isInstance)
+                .flatMap(unready -> plans.findBlocker(cluster)
+                        .map(reason -> withheldExplanation(cluster, "Its plan is blocked: " + reason, "BLOCKED"))
+                        .or(() -> explainMissingOperators(cluster)));
+    }
+
+    private Optional<Explanation> explainMissingOperators(ClusterName cluster) {
+        return plans.findMissingOperators(cluster).map(reason -> withheldExplanation(cluster, reason, "NOBODY"));
+    }
+
+    private static Explanation withheldExplanation(ClusterName cluster, String reason, String kind) {
+        return new Explanation(cluster, false, reason, Optional.of(kind), Optional.empty());
+    }
+
+    private Explanation explainByReadingCluster(ClusterName cluster) {
+        return plans.findStaleness(cluster)
+                .map(reason -> withheldExplanation(cluster, reason, "STALE"))
+                .or(() -> explainMissingOperators(cluster))
+                .orElseGet(() -> idleExplanation(cluster, "It starts now"));
+    }
+
+    private static Explanation idleExplanation(ClusterName cluster, String reason) {
+        return new Explanation(cluster, false, reason, Optional.empty(), Optional.empty());
+    }
+}

@@ -1,0 +1,185 @@
+package io.convoy.wave.people;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.form.ProgramAuditDetails;
+import io.convoy.program.form.CalendarFile;
+import io.convoy.program.form.Selection;
+import io.convoy.program.model.ImportedCalendar;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Program;
+import io.convoy.program.model.Wave;
+import io.convoy.program.selection.Selector;
+import io.convoy.wave.admission.RosterCache;
+import io.convoy.wave.store.ProgramStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reads, validates and changes the program on behalf of operators. */
+@ApplicationScoped
+public class ProgramService {
+
+    private final ProgramStore store;
+    private final RosterCache rosterCache;
+    private final RunService runs;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    ProgramService(ProgramStore store, RosterCache rosterCache, RunService runs, AuditLog audit, Clock clock) {
+        this.store = store;
+        this.rosterCache = rosterCache;
+        this.runs = runs;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    /**
+     * The current program with its version.
+     *
+     * @param version increases with every change; 0 before the first
+     */
+    public record VersionedProgram(long version, Program program) {}
+
+    @Transactional
+    public VersionedProgram readProgram() {
+        ProgramStore.StoredProgramVersion stored = store.readVersioned();
+        return new VersionedProgram(stored.version(), stored.program());
+    }
+
+    /** Returns how many clusters each selector in the program matches. */
+    @Transactional
+    public List<Selection> listSelections() {
+        return Selection.of(store.readProgram(), rosterCache.listFleet());
+    }
+
+    /**
+     * Replaces the program. The new one applies immediately to everything that starts from now on. The change is
+     * rejected if the program was changed concurrently, if dependencies form a cycle, or if a selector matches no
+     * cluster and that is not allowed.
+     */
+    @Transactional
+    public VersionedProgram replaceProgram(ProgramChange change, Actor actor) {
+        store.lockProgram();
+        change.requireBaseVersion(store.readVersion());
+        Program program = change.program();
+        if (!change.allowEmpty()) {
+            rejectEmptySelections(program);
+        }
+        validateProgram(program);
+        store.saveProgram(program, actor.name(), clock.instant());
+        store.deleteWavesExcept(program.waves().stream().map(Wave::name).collect(Collectors.toSet()));
+        Map<String, Object> details = new TreeMap<>(ProgramAuditDetails.describeProgram(program));
+        change.nonBlankComment().ifPresent(comment -> details.put("comment", comment));
+        audit.record(actor, "program.changed", "program", details);
+        return new VersionedProgram(store.readVersion(), program);
+    }
+
+    /** Throws if the program could not replace the stored one. Nothing is stored. */
+    @Transactional
+    public void validateProgram(Program program) {
+        ProgramSubscriptions.validateHooks(program);
+        ProgramRoster roster = rosterCache.buildRoster(program);
+        requireActiveClustersIncluded(roster);
+        List<ClusterName> cycle = roster.findDependencyCycle();
+        if (!cycle.isEmpty()) {
+            throw Refusal.invalidAt("/dependencies", "These clusters would wait for each other forever: " + cycle);
+        }
+    }
+
+    private void rejectEmptySelections(Program program) {
+        List<Problem> problems = Selection.listNewlyEmpty(program, store.readProgram(), rosterCache.listFleet());
+        if (!problems.isEmpty()) {
+            throw Refusal.invalid(
+                    "Parts of the program match no cluster; nothing was changed. Correct them, or use allowEmpty=true"
+                            + " (--allow-empty)",
+                    problems);
+        }
+    }
+
+    /** Rejects a program that omits a cluster with an active run, because that run must count against the limits. */
+    private void requireActiveClustersIncluded(ProgramRoster roster) {
+        List<ClusterName> droppedClusters = runs.listActive().stream()
+                .map(Run::cluster)
+                .filter(cluster -> roster.findMember(cluster).isEmpty())
+                .toList();
+        if (!droppedClusters.isEmpty()) {
+            throw Refusal.conflict("These clusters are moving and would be in no wave: " + droppedClusters
+                    + "; keep them in a wave until their runs have ended");
+        }
+    }
+
+    /**
+     * Imports the events of a calendar into the program.
+     *
+     * @param asWindow true to import the events as a window, false to import them as change freezes
+     */
+    @Transactional
+    public VersionedProgram importCalendar(CalendarImport request, boolean asWindow, Actor actor) {
+        store.lockProgram();
+        CalendarFile file =
+                CalendarFile.parse(request.text(), request.name(), request.selector(), request.zone(), clock.instant());
+        Program before = store.readProgram();
+        Program after = asWindow ? file.importAsWindow(before) : file.importAsFreezes(before);
+        if (!request.allowEmpty()) {
+            request.selector().ifPresent(this::requireMatchingCluster);
+        }
+        // The rest of the program was accepted before, so its selectors are not checked again.
+        return replaceProgram(ProgramChange.unconditional(after), actor);
+    }
+
+    private void requireMatchingCluster(Selector selector) {
+        if (rosterCache.listFleet().stream().noneMatch(selector::matches)) {
+            throw Refusal.invalid(
+                    "'" + selector
+                            + "' selects 0 clusters; nothing was changed. Correct it, or use allowEmpty=true"
+                            + " (--allow-empty)",
+                    List.of());
+        }
+    }
+
+    /** Returns the calendars that have been imported into the program. */
+    @Transactional
+    public List<ImportedCalendar> listCalendars() {
+        return ImportedCalendar.listAll(store.readProgram());
+    }
+
+    /** Removes a calendar's events from the program. Throws if there is no such calendar. */
+    @Transactional
+    public void removeCalendar(String name, Actor actor) {
+        store.lockProgram();
+        if (listCalendars().stream().noneMatch(calendar -> calendar.name().equals(name))) {
+            throw Refusal.notFound("There is no calendar '" + name + "': ./convoy calendar list shows them");
+        }
+        // The rest of the program was accepted before, so its selectors are not checked again.
+        replaceProgram(ProgramChange.unconditional(store.readProgram().withoutCalendar(name)), actor);
+    }
+
+    /**
+     * A request to import a calendar.
+     *
+     * @param text the iCalendar document
+     * @param name the name of the resulting window or freezes
+     * @param selector the clusters to which it applies; empty for all
+     * @param zone the time zone for times that have none
+     */
+    public record CalendarImport(String text, String name, Optional<Selector> selector, ZoneId zone, boolean allowEmpty) {}
+
+    /** Returns every cluster of the program with its wave. */
+    @Transactional
+    public List<ProgramMember> listMembers() {
+        return rosterCache.current().members();
+    }
+}

@@ -1,0 +1,48 @@
+package io.convoy.wave.people;
+
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.Program;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.simulation.run.RandomnessModel;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.simulation.run.Simulator;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The current state of a program's clusters, from which this program or another one for the same fleet can be
+ * simulated.
+ */
+public record SimulationStart(Scenario scenario, List<SchedulingSubject> fleet) {
+
+    private static final int MAX_SIMULATIONS = 200;
+
+    public SimulationStart {
+        fleet = List.copyOf(fleet);
+    }
+
+    public Program program() {
+        return scenario.roster().program();
+    }
+
+    /** Returns the same cluster states under another program. */
+    public SimulationStart withProgram(Program otherProgram) {
+        return new SimulationStart(scenario.withRoster(ProgramRoster.of(otherProgram, fleet)), fleet);
+    }
+
+    /** Returns how many simulations fit into a budget for the total number of simulated clusters. */
+    public int simulationCountFor(int clusterBudget) {
+        return Math.max(
+                1, Math.min(MAX_SIMULATIONS, clusterBudget / Math.max(1, scenario.roster().size())));
+    }
+
+    public ForecastSnapshot forecast(int simulationCount) {
+        return ForecastSnapshot.of(scenario, simulationCount);
+    }
+
+    /** Returns the remaining duration if every step takes its expected time. */
+    public Duration expectedDuration() {
+        RandomnessModel deterministic = RandomnessModel.DETERMINISTIC.withCalibration(scenario.randomness().calibration());
+        return Simulator.simulate(scenario.withRandomness(deterministic), ForecastService.SEED).duration();
+    }
+}

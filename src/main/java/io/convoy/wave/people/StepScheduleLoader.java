@@ -1,0 +1,98 @@
+package io.convoy.wave.people;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Attempt;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.simulation.run.SimulatedStep;
+import io.convoy.simulation.run.StepSchedule;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Provides each cluster's steps for a simulation: those of its run or approved plan or, failing that, the typical steps
+ * for its kind and size.
+ */
+@ApplicationScoped
+class StepScheduleLoader {
+
+    private static final double P90_FACTOR = 1.6;
+
+    private final RunService runs;
+    private final ApprovedScheduleCache approvedSchedules;
+
+    StepScheduleLoader(RunService runs, ApprovedScheduleCache plannedStep) {
+        this.runs = runs;
+        this.approvedSchedules = plannedStep;
+    }
+
+    static StepSchedule fromPlannedSteps(List<PlannedStep> steps) {
+        return StepSchedule.of(steps.stream().map(StepScheduleLoader::toSimulatedStep).toList());
+    }
+
+    /** Returns the schedule of each cluster, in roster order. */
+    List<StepSchedule> loadSchedules(ProgramRoster roster, ProgramSituation situation) {
+        Map<ClusterName, Run> latestRuns = runs.latestByCluster();
+        Map<ClusterName, StepSchedule> approved = approvedSchedules.schedulesByCluster();
+        List<StepSchedule> schedules = new ArrayList<>();
+        for (ProgramMember member : roster.members()) {
+            Optional<StepSchedule> activeSchedule = situation.progressOf(member).phase() == Phase.MOVING
+                    ? scheduleOfActiveRun(Objects.requireNonNull(latestRuns.get(member.cluster())), situation.now())
+                    : Optional.empty();
+            schedules.add(activeSchedule.or(() -> Optional.ofNullable(approved.get(member.cluster())))
+                    .orElseGet(() -> StepSchedule.defaultFor(
+                            member.subject(), roster.program().durationModelOrDefault())));
+        }
+        return schedules;
+    }
+
+    /**
+     * Returns the run's schedule at its current position, or empty if the run is not at a step or its plan is
+     * unreadable.
+     */
+    private Optional<StepSchedule> scheduleOfActiveRun(Run run, Instant now) {
+        List<RunReport.StepReport> steps = runs.listSteps(run);
+        if (!(run.state() instanceof RunState.Active state) || steps.isEmpty()) {
+            return Optional.empty();
+        }
+        StepSchedule fullSchedule =
+                fromPlannedSteps(steps.stream().map(RunReport.StepReport::planned).toList());
+        return Optional.of(fullSchedule.withPosition(state.step(), elapsedInStep(steps.get(state.step()), now)));
+    }
+
+    private static Duration elapsedInStep(RunReport.StepReport step, Instant now) {
+        return step.attempts().stream()
+                .map(Attempt::startedAt)
+                .max(Instant::compareTo)
+                .map(startedAt -> Duration.between(startedAt, now))
+                .orElse(Duration.ZERO);
+    }
+
+    private static SimulatedStep toSimulatedStep(PlannedStep plannedStep) {
+        return toStepWithoutPhase(plannedStep).withPhase(plannedStep.phase());
+    }
+
+    private static SimulatedStep toStepWithoutPhase(PlannedStep plannedStep) {
+        String stepName = plannedStep.id().value();
+        if (plannedStep.apply() instanceof GeneralStep.PointOfNoReturn) {
+            return SimulatedStep.pointOfNoReturn(stepName, plannedStep.expected());
+        }
+        return plannedStep.apply().canBeInterrupted()
+                ? SimulatedStep.interruptible(stepName, plannedStep.expected(), P90_FACTOR)
+                : SimulatedStep.atomic(stepName, plannedStep.expected(), P90_FACTOR);
+    }
+}

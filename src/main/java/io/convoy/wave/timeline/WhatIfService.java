@@ -1,0 +1,66 @@
+package io.convoy.wave.timeline;
+
+import io.convoy.program.model.Program;
+import io.convoy.simulation.forecast.LimitCost;
+import io.convoy.simulation.forecast.ProgramPatcher;
+import io.convoy.wave.people.ForecastService;
+import io.convoy.wave.people.ProgramService;
+import io.convoy.wave.people.SimulationStart;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/** Simulates alternative programs to predict the effect of a change. */
+@ApplicationScoped
+public class WhatIfService {
+
+    private static final int SIMULATED_CLUSTER_BUDGET = 10_000;
+
+    private final ForecastService forecasts;
+    private final ProgramService programs;
+    /** Only one evaluation runs at a time, because each uses all cores for seconds. */
+    private final Semaphore simulationSlot = new Semaphore(1, true);
+
+    WhatIfService(ForecastService forecasts, ProgramService programs) {
+        this.forecasts = forecasts;
+        this.programs = programs;
+    }
+
+    /** Compares a changed program with the stored one. Throws if the result is invalid or a change cannot be parsed. */
+    public Trial evaluate(Program program, List<String> changes) {
+        Program proposed = applyChanges(program, changes);
+        programs.validateProgram(proposed);
+        return runExclusively(() -> {
+            SimulationStart start = forecasts.readSimulationStart();
+            int simulationCount = start.simulationCountFor(SIMULATED_CLUSTER_BUDGET);
+            return Trial.compare(start.forecast(simulationCount), start.withProgram(proposed).forecast(simulationCount));
+        });
+    }
+
+    /** Applies changes such as {@code limits.clusters=12} to a program. Throws if one cannot be parsed. */
+    public static Program applyChanges(Program program, List<String> changes) {
+        Program result = program;
+        for (String change : changes) {
+            result = ProgramPatcher.applyChange(result, change);
+        }
+        return result;
+    }
+
+    /** Returns the cost of each limit and rule of the stored program, most expensive first. */
+    public List<LimitCost> estimateRuleCosts() {
+        return runExclusively(() -> {
+            SimulationStart start = forecasts.readSimulationStart();
+            return LimitCost.estimateAll(start.program(), program -> start.withProgram(program).expectedDuration());
+        });
+    }
+
+    private <T> T runExclusively(Supplier<T> task) {
+        simulationSlot.acquireUninterruptibly();
+        try {
+            return task.get();
+        } finally {
+            simulationSlot.release();
+        }
+    }
+}

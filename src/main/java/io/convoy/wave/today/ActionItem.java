@@ -1,0 +1,75 @@
+package io.convoy.wave.today;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.RunId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something that needs an operator's action.
+ *
+ * @param clusters the clusters that wait for it, earliest first; may be empty
+ * @param wave the wave that it concerns; empty if it concerns individual clusters
+ * @param run the run that it concerns, if any
+ * @param action what to do, as an imperative
+ * @param reason the reason in one sentence
+ * @param instructions the full manual instructions; usually empty
+ * @param command the command that resolves it, or that shows what to check first
+ * @param since since when it has been waiting; empty if unknown
+ */
+public record ActionItem(
+        Kind kind,
+        List<ClusterName> clusters,
+        Optional<String> wave,
+        Optional<RunId> run,
+        String action,
+        String reason,
+        List<String> instructions,
+        String command,
+        Optional<Instant> since,
+        BlockedWork blockedWork) {
+
+    /** The kind of action that is needed. */
+    public enum Kind {
+        /** A run waits for an answer to a gate. */
+        ANSWER,
+        /** A run waits for the operator to start, stop, reconfigure or delete nodes. */
+        ACT,
+        /** A run has failed or is blocked, and cannot continue without an operator. */
+        REPAIR,
+        /** An operator has paused a run. */
+        RESUME,
+        /** A plan waits for its approval. */
+        REVIEW,
+        /** A cluster has no plan. */
+        PLAN,
+        /** A wave needs to be started or resumed. */
+        WAVE,
+        /** A hold without an end time is active. */
+        HOLD,
+        /** Some clusters can never start under the current program. */
+        PROGRAM,
+        /** Events cannot be delivered to a webhook. */
+        WEBHOOK
+    }
+
+    public ActionItem {
+        clusters = List.copyOf(clusters);
+        instructions = List.copyOf(instructions);
+    }
+
+    /** Creates an action item without instructions. */
+    ActionItem(
+            Kind kind,
+            List<ClusterName> clusters,
+            Optional<String> wave,
+            Optional<RunId> run,
+            String action,
+            String reason,
+            String command,
+            Optional<Instant> since,
+            BlockedWork blockedWork) {
+        this(kind, clusters, wave, run, action, reason, List.of(), command, since, blockedWork);
+    }
+}
